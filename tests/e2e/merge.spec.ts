@@ -38,7 +38,7 @@ test("a wrong merge shows a minimal counterexample; a correct one shows the prin
 
   await page.reload();
   await page.getByText("All exercises (1 solved)").click();
-  await expect(page.getByRole("button", { name: /OR-Set.*Solved/ })).toBeVisible();
+  await expect(page.getByRole("button", { name: /merge of a set.*Solved/ })).toBeVisible();
   await page.getByRole("button", { name: "Reset progress" }).click();
   await page.getByRole("button", { name: "Reset", exact: true }).click();
   await expect(page.getByText("All exercises (0 solved)")).toBeVisible();

@@ -1,4 +1,4 @@
-import { type Browser, devices, expect, type Locator, type Page } from "@playwright/test";
+import { type Browser, devices, expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
 import { openClass, pressNext, showTakeaway, type Tab } from "./tabs";
@@ -57,33 +57,24 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   await phone.reload();
   await expect(choice).toBeChecked();
   await pressNext(teacher);
-  await expect(headline).toContainText("history");
+  await expect(headline).toContainText("ancestor");
 
   await showTakeaway(teacher);
   await pressNext(teacher);
+  await expect(projector.getByText("A conflict-free replicated data type")).toBeVisible();
+  await pressNext(teacher);
   await expect(now.getByRole("heading")).toHaveText("3 Run your merge");
   await expect(now.getByText("Function now running")).toBeVisible();
-  const seats = [phone, writer, beginner, watcher];
-  // Retry, because the new act's sites may not be up yet.
-  await expect(async () => {
-    await press(phone.getByRole("button", { name: "Tent", pressed: false }));
-    await expect(phone.getByRole("button", { name: "Tent", pressed: true })).toBeVisible({ timeout: 3_000 });
-  }).toPass({ timeout: 60_000 });
-  for (const seat of seats)
-    await expect(seat.getByRole("button", { name: "Tent", pressed: true })).toBeVisible();
   await pressNext(teacher);
-  const currentStep = now.locator("[aria-current=step]");
-  await expect(currentStep).toHaveText("See");
-  await command(server, lab, { do: "stop" });
-  const goods = ["Rope", "Stove", "Torch", "Water"];
-  for (const [i, seat] of seats.entries()) await press(seat.getByRole("button", { name: goods[i] ?? "" }));
-  for (const [i, seat] of seats.entries())
-    await expect(seat.getByRole("button", { name: goods[i] ?? "", pressed: true })).toBeVisible();
-  const finds = seats.map((seat) => seat.getByRole("button", { name: /^(Skis|Fins)/ }).textContent());
-  expect(new Set(await Promise.all(finds)).size, "each half has found something of its own").toBe(2);
-  await command(server, lab, { do: "go" });
-  await expect(currentStep).toHaveText("Explain");
-  await expect(headline).toHaveText(/merge \w+ nothing.*Last-write-wins \w+ [1-4]\b.*CRDT \w+ nothing/s);
+  await expect(projector.getByRole("listitem").filter({ hasText: "+ Bread" })).toBeVisible({
+    timeout: 60_000,
+  });
+  await expect(headline).toHaveText("Your merge lost nothing.", { timeout: 60_000 });
+  await expect(projector.getByRole("listitem").filter({ hasText: "Last-write-wins" })).toContainText(
+    "Bread, lost",
+  );
+  for (const seat of [phone, writer, beginner, watcher])
+    await expect(seat.getByText("Bread, Torch")).toBeVisible();
 
   await command(server, lab, { do: "skip" });
   await command(server, lab, { do: "skip" });
@@ -105,9 +96,3 @@ test("an unfinished function survives a reload, such as an upgrade causes", asyn
   await page.reload();
   await expect(editor).toContainText("half a thought");
 });
-
-/** Activates a button by keyboard, which works on both phones and laptops. */
-async function press(button: Locator): Promise<void> {
-  await button.focus();
-  await button.press("Enter");
-}

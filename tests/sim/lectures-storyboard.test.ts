@@ -28,7 +28,7 @@ const liveTexts: Readonly<Record<string, readonly (readonly [string, RegExp, Reg
   "lecture-3": [
     ["survivor", /is at 140%/, /Your site: rejecting requests/],
     ["distant-primary", /writes take \d+ ms to 1\.\d s/, /(Mumbai in|last one took) 1\.\d s/],
-    ["kept-conflict", /12 is the price.*The price is 14/s, /Your site wrote 1[25]/],
+    ["kept-conflict", /Reads return 1[25], but 1[25] is kept too.*The price is 14/s, /Your site wrote 1[25]/],
     ["rejected-conflict", /’s 1[25] was rejected/, /Your site wrote 1[25] It was rejected/],
   ],
 };

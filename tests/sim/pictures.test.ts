@@ -79,48 +79,6 @@ describe.each([
     expect(majority).toEqual(expect.arrayContaining([...data.write.sites, ...data.read.sites]));
   });
 
-  test("CouchDB keeps two siblings and shows one, until they are resolved", () => {
-    const { data } = draw("kept-conflict", "versions");
-    expect(data).toMatchObject({
-      versions: [
-        { value: 12, outcome: "sibling" },
-        { value: 15, outcome: "sibling" },
-      ],
-      resolution: { value: 14 },
-    });
-    const { final } = rehearse(
-      "kept-conflict",
-      (act) => ({ break: act.break.filter((step) => step.do !== "resolve") }),
-      seed,
-      students,
-    );
-    expect(data.versions.filter(({ isShown }) => isShown).map(({ value }) => value)).toEqual([
-      Object.values(final)[0]?.keys.price,
-    ]);
-  });
-
-  test("Galera rejects one value, and every site has the other", () => {
-    const { data, final } = draw("rejected-conflict", "versions");
-    expect(data.versions.map(({ outcome }) => outcome).sort()).toEqual(["kept", "rejected"]);
-    const kept = data.versions.find(({ outcome }) => outcome === "kept");
-    for (const { keys } of Object.values(final)) expect(keys.price).toBe(kept?.value);
-  });
-
-  test("each sibling's version vector is ahead on one counter", () => {
-    expect(draw("version-vectors", "versions").data).toMatchObject({
-      vectors: { ancestor: { value: 10, vector: [1, 0] } },
-      versions: [{ vector: [2, 0] }, { vector: [1, 1] }],
-    });
-  });
-
-  test("a hybrid logical clock lets the later value win", () => {
-    const { data, final } = draw("clocks-that-learn", "lww");
-    expect(data.copies.at(-1)).toMatchObject({
-      isAdjusted: true,
-      value: Object.values(final)[0]?.keys.price,
-    });
-  });
-
   test("the lag peaks at the act's figure", () => {
     const { data, result, caption } = draw("single-thread-replay", "lag");
     expect(Math.max(...data.points.map(({ lagMs }) => lagMs))).toBe(

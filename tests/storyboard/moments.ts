@@ -70,6 +70,7 @@ function keyOf({ screen, lab, phones }: Moment, seats: readonly string[]): strin
     [screen, step, byHand?.do, blockedBy, lab.teacher?.say, prompts],
     [pod?.view.primary, pod?.outage?.firstOkMs === null, pod?.faults.sites.length],
     [routesOf(pod), pod?.live?.values?.writes.length, pod?.live?.values?.waiting],
+    [pod?.live?.versions?.merged === null, pod?.live?.versions?.resolution],
     [...new Set(pod?.sites.map(({ role, status }) => `${role} ${status}`))].sort(),
     [...new Set(pod?.sides.map(({ canWrite }) => canWrite))].sort(),
   ]);

@@ -16,7 +16,8 @@ import { mayBeWriting } from "../site/presence";
 /** What has become of the writes since the fault. Null while there is nothing to tell. */
 export function describeOutcome(pod: PodSnapshot): string | null {
   const { since, view, sides, situation } = pod;
-  if (since?.fault == null) return null;
+  // The rows of a value count items, and a count of writes would seem to contradict them.
+  if (since?.fault == null || pod.live?.versions) return null;
   const { lost, unit, promoted, rows } = since;
   if (lost > 0 && pod.lostWithBots) return "The lab server’s restart erased its bots’ data.";
   const { atLeast } = lossWords(lost, Boolean(since.hasMoreLost || pod.mayHaveSaved));
@@ -45,7 +46,8 @@ export function describeOutcome(pod: PodSnapshot): string | null {
 /** After a failover that is not known to have lost anything. */
 export function describeNoLoss(pod: PodSnapshot): string | null {
   const { promoted, lost, unit } = pod.since ?? {};
-  if (promoted === undefined || lost !== 0 || pod.situation.is === "split-brain") return null;
+  if (promoted === undefined || lost !== 0 || pod.live?.versions || pod.situation.is === "split-brain")
+    return null;
   return `No saved ${unit} is ${lossWords(lost, pod.mayHaveSaved !== undefined).fate}.`;
 }
 
@@ -73,6 +75,8 @@ export function boardCaptionsOf(pod: PodSnapshot, nameOf: NameOf, cities?: LabSn
       describeOutageReason(pod) ??
       // The rows show the writes of an act about one value.
       (pod.live?.values ? undefined : subject?.footer) ??
+      // They do not show the partition itself.
+      (subject && pod.live?.versions && pod.sides.length > 1 ? "The network is partitioned." : undefined) ??
       describeNoLoss(pod) ??
       displaced,
   };

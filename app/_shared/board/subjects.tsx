@@ -1,6 +1,7 @@
 /** What the board draws beside each site's name. */
 
 import type { ReactNode } from "react";
+import type { Json } from "@/lib/kernel/json";
 import { formatDuration } from "@/lib/protocol/format";
 import type { Holding } from "@/lib/protocol/lab/holding";
 import { votesKey } from "@/lib/protocol/lab/holding";
@@ -10,8 +11,9 @@ import type { SinceFault } from "@/lib/protocol/lab/since";
 import { totalIn } from "@/lib/protocol/lab/since";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { placementOf } from "@/lib/protocol/ring";
+import { siblingValuesOf } from "@/lib/protocol/siblings";
 import { liveSubjectOf, scriptedWritesOf } from "../site/live-subject";
-import { namesOf } from "../site/names";
+import { formatValueForDisplay, namesOf } from "../site/names";
 import { WriteMark } from "../site/write-mark";
 import { cx } from "../ui/cx";
 import { formatTimestamp } from "../ui/format";
@@ -22,6 +24,7 @@ import { countNamesOf, heldFigures, LogEntries } from "./holding";
 import type { BoardRow } from "./rows";
 import { isAway } from "./rows";
 import { SinceBar, SinceHeading } from "./since-bar";
+import { Chips } from "./value-rows";
 
 export type BoardSubject = {
   readonly heading: ReactNode;
@@ -159,7 +162,9 @@ function values(pod: PodSnapshot, task: ActTask["do"]): BoardSubject {
   const traced = values && (liveSubjectOf(pod, namesOf(pod))?.byCity ?? new Map<string, string>());
   const writes = values ? scriptedWritesOf(values, namesOf(pod)) : [];
   const valueAt = ({ id, holding }: PodSiteSnapshot) =>
-    traced ? traced.get(id) : holding && heldFigures(holding, undefined, namesOf(pod))[0]?.text;
+    traced && !itemsIn(holding)
+      ? traced.get(id)
+      : holding && heldFigures(holding, undefined, namesOf(pod))[0]?.text;
   return {
     heading: null,
     labels: leases.length > 0 ? ["Lease"] : [],
@@ -172,6 +177,8 @@ function values(pod: PodSnapshot, task: ActTask["do"]): BoardSubject {
       const { id, holding } = site;
       if (holding === undefined) return null;
       if (task === "edit") return typeof holding.value === "string" && holding.value;
+      const items = itemsIn(holding);
+      if (items) return <Items items={items} pod={pod} />;
       const value = valueAt(site);
       const write = writes.findLast((each) => each.site === id);
       return (
@@ -256,6 +263,18 @@ function holdings(pod: PodSnapshot): BoardSubject {
   };
 }
 
+/** A cart's items, or a key's siblings. Null for a single value. */
+function itemsIn({ value }: Pick<Holding, "value"> = {}): readonly Json[] | null {
+  const isCart = Array.isArray(value) && value.every((item) => typeof item === "string");
+  return isCart ? value : siblingValuesOf(value);
+}
+
+function Items({ items, pod }: { readonly items: readonly Json[]; readonly pod: PodSnapshot }) {
+  if (items.length === 0) return null;
+  const textOf = (item: Json) => formatValueForDisplay(item, namesOf(pod), 24);
+  return <Chips chips={items.map((item) => ({ text: textOf(item), look: "before" }))} />;
+}
+
 type DetailProps = { readonly holding: Holding; readonly pod: PodSnapshot };
 
 /** At a medium width, the two totals leave no room for the counts. */
@@ -278,12 +297,19 @@ function DetailHeading({ holding: { log, counts, stamp }, pod }: DetailProps) {
 }
 
 /** The end of the log, or its equivalent. */
-function Detail({ holding: { log, counts, stamp }, pod }: DetailProps) {
+function Detail({ holding, pod }: DetailProps) {
+  const { log, counts, stamp } = holding;
   if (log) {
     const longest = Math.max(...pod.sites.map(({ holding }) => holding?.log?.end.lsn ?? 0));
     return <LogEntries log={log} epoch={pod.view.epoch} longest={longest} />;
   }
-  if (!counts) return stamp && `${namesOf(pod)(stamp.site)}, ${formatTimestamp(stamp.wallMs)} UTC `;
+  if (!counts)
+    return (
+      <>
+        <Items items={itemsIn(holding) ?? []} pod={pod} />
+        {stamp && `${namesOf(pod)(stamp.site)}, ${formatTimestamp(stamp.wallMs)} UTC `}
+      </>
+    );
   return (
     <span className={`${countColumns} tabular-nums`}>
       {countNamesOf(pod.view.members, namesOf(pod)).map((name, i) => (

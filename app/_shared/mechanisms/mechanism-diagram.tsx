@@ -1,7 +1,6 @@
 import type { ComponentType } from "react";
 import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import { clockTime } from "../ui/format";
-import { crdtDiagrams } from "./crdt";
 import { forkDiagrams } from "./fork";
 import { heartbeatDiagrams } from "./heartbeats";
 import { insertionDiagrams } from "./insertions";
@@ -9,19 +8,17 @@ import { lagDiagrams } from "./lag";
 import { latencyDiagrams } from "./latency";
 import { loadDiagrams } from "./load";
 import { logDiagrams } from "./logs";
-import { lwwDiagrams } from "./lww";
 import { voteDiagrams } from "./merged-votes";
 import type { DiagramProps } from "./parts";
 import { quorumDiagrams } from "./quorum";
 import { raftDiagrams } from "./raft";
 import { routingDiagrams } from "./routing";
 import { timelineDiagrams } from "./timeline";
-import { versionDiagrams } from "./versions";
+import { valueDiagrams } from "./values";
 
 type Kind = Mechanism["kind"];
 
 const diagrams: { readonly [K in Kind]: ComponentType<DiagramProps<K>> } = {
-  ...crdtDiagrams,
   ...forkDiagrams,
   ...heartbeatDiagrams,
   ...insertionDiagrams,
@@ -29,13 +26,12 @@ const diagrams: { readonly [K in Kind]: ComponentType<DiagramProps<K>> } = {
   ...latencyDiagrams,
   ...loadDiagrams,
   ...logDiagrams,
-  ...lwwDiagrams,
   ...voteDiagrams,
   ...quorumDiagrams,
   ...raftDiagrams,
   ...routingDiagrams,
   ...timelineDiagrams,
-  ...versionDiagrams,
+  ...valueDiagrams,
 };
 
 /** Draws a mechanism in the inherited font size. */

@@ -53,17 +53,9 @@ export function Label({ text, isOwn }: { readonly text: string; readonly isOwn: 
 
 type Group = Pick<MechanismOf<"lww">["copies"][number], "name" | "sites">;
 
-export function GroupLabel({
-  group,
-  nameOf,
-  own,
-}: Omit<DiagramProps<"lww">, "data"> & { readonly group: Group }) {
-  const { name, sites } = group;
+export function nameOfGroup({ name, sites }: Group, nameOf: NameOf): string {
   const [only = ""] = sites;
-  const others = formatCount(sites.length, "other site");
-  return (
-    <Label text={name ?? (sites.length === 1 ? nameOf(only) : others)} isOwn={sites.includes(own ?? "")} />
-  );
+  return name ?? (sites.length === 1 ? nameOf(only) : formatCount(sites.length, "other site"));
 }
 
 export function Lost({ children }: { readonly children: string }) {

@@ -54,7 +54,7 @@ function Cell({ cell, acts }: Measured & { readonly cell: SummaryCell }) {
   if (figure?.name !== cell.figure) return <td className="text-muted">not measured</td>;
   return (
     <td className={cx("font-strong", figure.isLoss && "text-diverged dark:text-text")}>
-      {figure.value}
+      {figure.brief ?? figure.value}
       {figure.name === "votes-cast" && account?.remark && (
         <span className="font-medium text-muted">{` + ${account.remark}`}</span>
       )}

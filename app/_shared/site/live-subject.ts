@@ -3,6 +3,7 @@ import type { LiveReading } from "@/lib/protocol/lab/live";
 import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeRouting } from "../mechanisms/routing-text";
+import { describeMerged } from "../results/value-text";
 import { formatValueForDisplay, type NameOf } from "./names";
 import { absenceOf } from "./presence";
 import type { Fate } from "./write-mark";
@@ -34,7 +35,12 @@ export function liveSubjectOf({ live = {}, sites }: PodSnapshot, nameOf: NameOf)
 }
 
 /** The readings whose last value is the act's result. */
-export function tallyOf({ values, stale, refused }: LiveReading, nameOf: NameOf): LiveSubject | null {
+export function tallyOf(
+  { values, versions, stale, refused }: LiveReading,
+  nameOf: NameOf,
+): LiveSubject | null {
+  const merged = versions && describeMerged(versions, nameOf);
+  if (merged) return { headline: merged };
   if (values?.shown.length) return describeValues(values, nameOf);
   if (stale) return describeStale(stale);
   if (refused === undefined) return null;

@@ -46,3 +46,9 @@ export function lostUnder(merged: Merged, of: "own" | "lww" | "crdt"): readonly 
   const kept = itemsInValue(merged[of]);
   return mergedItemsOf(merged).filter((item) => !kept.includes(item) && !merged.takenOut?.includes(item));
 }
+
+/** Items that a rule keeps although a side removed them. The CRDT keeps one only if another side added it again. */
+export function backUnder(merged: Merged, of: "own" | "lww" | "crdt"): readonly string[] {
+  const added = itemsInValue(merged.crdt);
+  return itemsInValue(merged[of]).filter((item) => merged.takenOut?.includes(item) && !added.includes(item));
+}

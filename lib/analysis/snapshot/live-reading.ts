@@ -13,6 +13,7 @@ import { authorOf, cityOfSeat, isBackground } from "../../protocol/seat-name";
 import type { TraceEvent } from "../../protocol/trace";
 import { lagChartOf } from "../diagrams/mechanisms/lag";
 import { routingAt } from "../diagrams/mechanisms/routing";
+import { type ValueSubject, valuesOf } from "../diagrams/values/values";
 import { stopOf } from "../history/cluster/conditions";
 import { lostDiskOf } from "../history/cluster/faults";
 import type { ClusterHistory } from "../history/cluster/history";
@@ -36,6 +37,7 @@ type LiveMeter = {
 /** `key` is the task's. `lastSent` is the script's latest put, which a paused site cannot trace. */
 type Script = {
   readonly key: string;
+  readonly shape: ValueSubject["shape"];
   readonly actEndMs: () => number;
   readonly lastSent: () => Values["waiting"];
 };
@@ -82,7 +84,7 @@ function followSubject({ figures = [], picture, choice }: Subject, script: Scrip
   if (picture === null && figures[0] === "lost-writes") return destroyedSite;
   if (picture === "lag") return followLag();
   for (const figure of figures) {
-    if (figure === "values") return followValues(script);
+    if (figure === "values" || figure === "merged-own") return followValues(script);
     if (figure === "false-failovers") return falseFailovers;
     if (figure === "read-wait") return followWaits("readWaits", actEndMs);
     if (figure === "stale-reads" || figure === "own-stale-reads")
@@ -111,7 +113,7 @@ type Values = NonNullable<LiveReading["values"]>;
 const maxShownWrites = 3;
 const maxVersions = 100;
 
-function followValues({ key, lastSent }: Script): LiveMeter {
+function followValues({ key, shape, lastSent }: Script): LiveMeter {
   const ops = createClientOps();
   const versions = createRecent<string, { value: Json; over: string | null }>(maxVersions);
   const shownAt = new Map<string, string | null>();
@@ -135,7 +137,7 @@ function followValues({ key, lastSent }: Script): LiveMeter {
         -maxShownWrites,
       );
     },
-    read(_nowMs, _coordinator, { trackers, history }) {
+    read(_nowMs, { view }, { trackers, history }) {
       const lost = new Set(
         trackers()
           .judge.lost()
@@ -152,7 +154,13 @@ function followValues({ key, lastSent }: Script): LiveMeter {
         const version = versions.get(op ?? "");
         return version === undefined ? [] : { site, value: version.value };
       });
-      return { values: { key, writes: answered, shown, ...(waiting && { waiting }) } };
+      const sources = { ...trackers(), divergence: trackers().divergence(), rule: view.cluster.merge };
+      // Without a time, it changes only when the value does.
+      const drawn = valuesOf(sources, 0, { key, shape });
+      return {
+        values: { key, writes: answered, shown, ...(waiting && { waiting }) },
+        ...(drawn && { versions: drawn }),
+      };
     },
   };
 }

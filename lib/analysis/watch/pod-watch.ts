@@ -266,6 +266,8 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
       service,
       chronicle,
       mechanisms,
+      saved: saved.entries,
+      divergence,
       isUncounted: uncounted.has,
       lostBySeat: students.lostBy,
       refusedWrites: (endMs: number) =>

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { json } from "../trace-stamp";
 import { mechanismSchema } from "./mechanism";
+import { valuesSchema } from "./values";
 
 const siteValue = z.object({ site: z.string(), value: json });
 const waits = z.array(z.object({ site: z.string(), ms: z.number() }));
@@ -18,6 +19,8 @@ export const liveReadingSchema = z.object({
       shown: z.array(siteValue),
     }),
   ),
+  /** The versions of the cart, the seats or the price, which the board draws. */
+  versions: z.optional(valuesSchema),
   /** How long the latest successful request of each city's students took. */
   writeWaits: z.optional(waits),
   readWaits: z.optional(waits),

@@ -9,6 +9,7 @@ import { actLoadSchema } from "./act-load";
 
 import { drawnSideSchema } from "./merge";
 import { insertionSchema } from "./sentence";
+import { valuesSchema } from "./values";
 
 /** Lesson files may still use these names for `routing`. */
 export const formerRoutingNames = ["rerouting", "last-client"] as const;
@@ -281,6 +282,7 @@ export const mechanismSchema = z.discriminatedUnion("kind", [
       z.object({ sites, ancestor: z.nullable(z.object({ value: z.number(), vector: z.array(z.int()) })) }),
     ),
   }),
+  valuesSchema,
   z.object({
     kind: z.literal("lag"),
     atMs,

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { resolveCluster } from "../../cluster/presets/cluster";
 import { jsonPath, type Problem, problemOf, withFoundValue } from "../../cluster/presets/problem";
+import { must } from "../../kernel/assert";
 import { canonicalJson, type Json } from "../../kernel/json";
 import { err, ok, type Result } from "../../kernel/result";
 import { restoreSettings } from "../../protocol/restore/settings";
@@ -10,7 +11,7 @@ import { correctionOf } from "./edits";
 import { restoreSummary } from "./restore-summary";
 import { type Act, type BreakVerb, type Lesson, type LessonInput, lessonSchema } from "./schema";
 import { minSitesFor, resolveSizes } from "./sizes";
-import { tasks } from "./tasks";
+import { allowsMergeFunction } from "./submissions";
 import { canVoteApart } from "./voting";
 
 /** The class size against which an act's cluster is validated if the act sets none. */
@@ -116,19 +117,21 @@ function votingProblem(act: Act): Problem | null {
 
 /** Validates an act that sets a merge exercise or runs a function from one. */
 function functionProblem(acts: readonly Act[], i: number): Problem | null {
-  const { task, runs, cluster } = acts[i] ?? {};
+  const act = must(acts[i], "an act of the lesson");
+  const { task, runs, cluster } = act;
   const known = exercises.map(({ id }) => id);
-  if (task?.do === "merge" && !known.some((id) => id === task.exercise))
+  if (task.do === "merge" && !known.some((id) => id === task.exercise))
     return { path: "$.task.exercise", expected: `expected one of ${known.join(", ")}` };
   if (runs === undefined) return null;
   if (!acts.slice(0, i).some(({ id, task: { do: does } }) => id === runs && does === "merge"))
     return { path: "$.runs", expected: "expected the id of an earlier act whose task is merge" };
-  if (!tasks[task?.do ?? "none"].allowsMergeFunction)
+  if (!allowsMergeFunction(act))
     return {
       path: "$.task.do",
-      expected: "expected vote, write or cart in an act that runs a merge function",
+      expected:
+        "expected vote, write or cart, or none with scripted writes, in an act that runs a merge function",
     };
-  return cluster?.mode === "active-active" && cluster.merge === "app"
+  return cluster.mode === "active-active" && cluster.merge === "app"
     ? null
     : {
         path: "$.cluster.merge",

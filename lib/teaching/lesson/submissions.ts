@@ -40,6 +40,12 @@ export function taskKeyTest(act: Act): (key: string) => boolean {
   return (key) => key === task.key || (prefix !== task.key && key.startsWith(prefix));
 }
 
+/** Whether a student's merge function has something to merge: the task's writes, or else the script's. */
+export function allowsMergeFunction({ task, break: script }: Pick<Act, "task" | "break">): boolean {
+  if (task.do === "none") return script.some((step) => step.do === "op");
+  return tasks[task.do].allowsMergeFunction ?? false;
+}
+
 export function modeOf(cluster: ActCluster): ActCluster["mode"] {
   return cluster.mode ?? presets.find(({ name }) => name === cluster.preset)?.cluster.mode;
 }

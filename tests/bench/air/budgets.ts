@@ -25,7 +25,7 @@ const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
   {
     messages: 4_000,
     bytes: 4.2,
-    acts: ["stripe-2019", "one-seat-one-owner"],
+    acts: ["stripe-2019", "booking-with-consensus"],
   },
   { messages: 4_400, bytes: 9.2, acts: ["one-cart-two-halves", "your-merge-runs"] },
 ];

@@ -1,8 +1,10 @@
 import { type MouseEvent, useState } from "react";
 import { SiteBoard } from "@/app/_shared/board/board";
 import { isAway } from "@/app/_shared/board/rows";
+import { ValueBoard } from "@/app/_shared/board/value-board";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { ignoreRepeatedClick } from "@/app/_shared/lesson-controls/next";
+import { namesOfClass } from "@/app/_shared/site/names";
 import { isUnreachable } from "@/app/_shared/site/presence";
 import { Button } from "@/app/_shared/ui/button";
 import { capitalise } from "@/lib/protocol/format";
@@ -35,6 +37,11 @@ export function ConsoleBoard({ lab, pod, run, chosen = null }: Props) {
   );
   return (
     <>
+      {pod.live?.versions && (
+        <div className="mb-3 text-base">
+          <ValueBoard values={pod.live.versions} nameOf={namesOfClass(lab)} />
+        </div>
+      )}
       {/* biome-ignore lint/a11y: each row has a button that does the same. */}
       <div
         onClickCapture={ignoreRepeatedClick}

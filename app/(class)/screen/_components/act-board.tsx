@@ -2,6 +2,7 @@ import { SiteBoard } from "@/app/_shared/board/board";
 import { boardCaptionsOf, describeEnd, describeOutcome } from "@/app/_shared/board/captions";
 import { type Asked, boardLayoutOf } from "@/app/_shared/board/panels";
 import { occupiedSitesOf } from "@/app/_shared/board/rows";
+import { ValueBoard } from "@/app/_shared/board/value-board";
 import { namesOf, namesOfClass } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { cx } from "@/app/_shared/ui/cx";
@@ -60,6 +61,14 @@ const spreadBoardEm = 15;
 type BoardProps = Props & { readonly asked?: Asked | undefined; readonly className?: string };
 
 export function ProjectedBoard({ lab, pod, asked, className = "" }: BoardProps) {
+  // A request to several students needs their sites.
+  const values = asked ? undefined : pod.live?.versions;
+  if (values)
+    return (
+      <ShrinkToFit className={cx("text-wall-words portrait:px-10", className)}>
+        <ValueBoard values={values} nameOf={namesOfClass(lab)} />
+      </ShrinkToFit>
+    );
   const layout = boardLayoutOf(pod, maxRows);
   const rows = lab.lesson || layout !== "rows" ? 0 : occupiedSitesOf(pod).length;
   return (

@@ -1,16 +1,19 @@
+import { cellsOf, ValueBoard, valueRowsOf } from "@/app/_shared/board/value-board";
+import { type Chip, ValueRows } from "@/app/_shared/board/value-rows";
 import { MergeBars } from "@/app/_shared/mechanisms/merged-votes";
 import { ruleNames, ruleOf } from "@/app/_shared/results/figures/merges";
+import { describeAddWins } from "@/app/_shared/results/value-text";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
-import { cx } from "@/app/_shared/ui/cx";
-import { itemsInValue, lostUnder, mergedItemsOf } from "@/lib/analysis/results/merged";
+import { compareMerged } from "@/lib/analysis/diagrams/values/set";
+import { backUnder, itemsInValue, lostUnder } from "@/lib/analysis/results/merged";
 import { describeLww } from "@/lib/analysis/watch/experiments/summary";
-import { abridge, listOf } from "@/lib/protocol/format";
+import { abridge } from "@/lib/protocol/format";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
-
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Values } from "@/lib/protocol/lab/values";
 import { Disruptions } from "./disruptions";
-import { PredictionSummary } from "./predictions";
+import { Mistake, PredictionSummary } from "./predictions";
 import { staggerDelay } from "./projector-frame";
 import { SideBySide } from "./side-by-side";
 import { Slide } from "./slide";
@@ -40,14 +43,18 @@ export function MergeResult({ lab, act }: Props) {
 
 /** The height that the lines of the headline share. */
 const headlineRem = 15;
+/** As on the live board. */
+const valueHeadlineRem = 7;
 
-function MergeFrame({ lab, act, children }: Props & { readonly children: React.ReactNode }) {
+type FrameProps = Props & { readonly largest?: number; readonly children: React.ReactNode };
+
+function MergeFrame({ lab, act, largest = 9.25, children }: FrameProps) {
   const { headline } = accountOf(act, namesOfClass(lab));
   return (
     <Slide
       lab={lab}
       headline={headline}
-      largest={Math.min(9.25, headlineRem / headline.length)}
+      largest={Math.min(largest, headlineRem / headline.length)}
       note={describeHealing(lab, act)}
     >
       <SideBySide lab={lab} act={act} />
@@ -59,73 +66,66 @@ function MergeFrame({ lab, act, children }: Props & { readonly children: React.R
 
 function describeHealing({ pods }: LabSnapshot, { result }: ActSnapshot): string | undefined {
   const isHealed =
-    pods[0]?.sides.length === 0 && !result?.missing.length && !result?.writes.undelivered.length;
+    result?.partition &&
+    pods[0]?.sides.length === 0 &&
+    !result?.missing.length &&
+    !result?.writes.undelivered.length;
   return isHealed ? "The partition has healed" : undefined;
+}
+
+/** The board as the act left it, and why. */
+export function ValueResult({ lab, act, values }: Props & { readonly values: Values }) {
+  return (
+    <MergeFrame lab={lab} act={act} largest={valueHeadlineRem}>
+      <div className="in-turn text-wall-words" style={staggerDelay(3)}>
+        <ValueBoard values={values} nameOf={namesOfClass(lab)} />
+      </div>
+      <div className="in-turn grid gap-4" style={staggerDelay(4)}>
+        <PredictionSummary act={act} lab={lab} />
+        <Mistake act={act} lab={lab} />
+      </div>
+    </MergeFrame>
+  );
 }
 
 type Merged = NonNullable<ActResult["merged"]>;
 const rules = ["own", "lww", "crdt"] as const;
 
 const maxListedItems = 14;
-const maxResurrected = 6;
 
 /** Compares the class's merge function with last-write-wins and a CRDT on the same writes. */
 export function CustomMergeResult({ lab, act, merged }: Props & { readonly merged: Merged }) {
-  const all = mergedItemsOf(merged);
+  const nameOf = namesOfClass(lab);
+  const { mechanism } = accountOf(act, nameOf);
+  const values = mechanism?.kind === "values" ? { ...mechanism, merged: null } : null;
+  const outcomes = rules.map((rule) => ({
+    title: ruleNames[rule],
+    notes: [],
+    cells: values
+      ? cellsOf(compareMerged(values.versions, itemsInValue(merged[rule])), { values, nameOf })
+      : [chipsUnder(merged, rule)],
+  }));
   return (
-    <MergeFrame lab={lab} act={act}>
-      <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={staggerDelay(3)}>
-        {rules.map((of) => (
-          <div key={of}>
-            <h2 className="mb-5 font-strong text-wall-says tracking-[-0.02em]">{ruleNames[of]}</h2>
-            <ItemList all={all} kept={itemsInValue(merged[of])} lost={lostUnder(merged, of)} />
-            <p className="mt-5 text-wall-city text-muted">{describeResurrected(merged, of)}</p>
-          </div>
-        ))}
-      </section>
+    <MergeFrame lab={lab} act={act} largest={valueHeadlineRem}>
+      <div className="in-turn text-[2.4rem]" style={staggerDelay(3)}>
+        <ValueRows rows={[...(values ? valueRowsOf({ values, nameOf }) : []), ...outcomes]} />
+        <p className="mt-[0.5em] leading-tight">{values && describeAddWins(values.versions)}</p>
+      </div>
     </MergeFrame>
   );
 }
 
-/** Lists items that survived the merge although one side removed them. */
-function describeResurrected(merged: Merged, of: (typeof rules)[number]): string | null {
-  const resurrected = itemsInValue(merged[of]).filter((item) => merged.takenOut?.includes(item));
-  if (resurrected.length === 0) return null;
-  const items = resurrected.length > maxResurrected ? `${resurrected.length} items` : listOf(resurrected);
-  return `Removed, but still there: ${items}.`;
-}
-
-/** Items have the same position under every rule, so that missing ones stand out. */
-function ItemList({
-  all,
-  kept,
-  lost,
-}: {
-  readonly all: readonly string[];
-  readonly kept: readonly string[];
-  readonly lost: readonly string[];
-}) {
-  if (all.length === 0) return <p className="text-wall-city text-muted">Empty</p>;
-  const { shown, more } = abridge(all, maxListedItems);
-  return (
-    <ul className="flex flex-wrap gap-3">
-      {shown.map((item) => (
-        <li
-          key={item}
-          className={cx(
-            "max-w-full truncate rounded-[1.4rem] border-3 px-6 py-2 text-wall-city font-strong",
-            kept.includes(item) ? "border-text bg-surface" : "border-dashed line-through",
-            !kept.includes(item) &&
-              (lost.includes(item) ? "border-diverged text-diverged" : "border-outline text-muted"),
-          )}
-        >
-          {!kept.includes(item) && (
-            <span className="sr-only">{lost.includes(item) ? "lost: " : "removed: "}</span>
-          )}
-          {item}
-        </li>
-      ))}
-      {more > 0 && <li className="px-2 py-2 text-wall-city text-muted">and {more} more</li>}
-    </ul>
-  );
+/** The outcome of a rule, where the sides' own versions are unknown. */
+function chipsUnder(merged: Merged, rule: (typeof rules)[number]): Chip[] {
+  const back = backUnder(merged, rule);
+  const kept = itemsInValue(merged[rule]).filter((item) => !back.includes(item));
+  const chips = [
+    ...lostUnder(merged, rule).map((item): Chip => ({ text: `${item}, lost`, look: "lost" })),
+    ...back.map((item): Chip => ({ text: `${item}, back`, look: "stale" })),
+    ...kept.map((text): Chip => ({ text, look: "before" })),
+  ];
+  const total = typeof merged[rule] === "number" ? String(merged[rule]) : "empty";
+  if (chips.length === 0) return [{ text: total, look: "absent" }];
+  const { shown, more } = abridge(chips, maxListedItems);
+  return more > 0 ? [...shown, { text: `and ${more} more`, look: "absent" }] : [...shown];
 }

@@ -14,6 +14,7 @@ import type { MergedSentence } from "@/lib/protocol/lab/sentence";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { ShownStop } from "@/lib/protocol/lab/stop";
 import type { TextMerge } from "@/lib/protocol/lab/text-merge";
+import type { Values } from "@/lib/protocol/lab/values";
 
 type CurrentAct = NonNullable<LessonSnapshot["act"]>;
 
@@ -53,6 +54,7 @@ export type Scene =
   | { readonly show: "prediction"; readonly question: PendingQuestion }
   | { readonly show: "editing"; readonly pod: PodSnapshot }
   | { readonly show: "sentence"; readonly act: PlayedAct; readonly sentence: MergedSentence }
+  | { readonly show: "values"; readonly act: PlayedAct; readonly values: Values }
   | { readonly show: "no-result"; readonly act: PlayedAct }
   | { readonly show: "live-load"; readonly pod: PodSnapshot }
   | { readonly show: "load"; readonly act: PlayedAct; readonly load: ActLoad }
@@ -209,11 +211,12 @@ function mapScene(pod: PodSnapshot): Scene {
 }
 
 function resultScene(act: PlayedAct, pod: PodSnapshot | null): Scene {
-  const { hasFigures, result } = findingsOf(act);
+  const { hasFigures, result, mechanism } = findingsOf(act);
   if (!hasFigures) return { show: "no-result", act };
   if (isAttempt(act)) return { show: "attempts", act, choice: act.choice };
   if (result.sentence !== undefined) return { show: "sentence", act, sentence: result.sentence };
   if (result.merged !== undefined) return { show: "own-merge", act, merged: result.merged };
+  if (mechanism?.kind === "values") return { show: "values", act, values: mechanism };
   if (act.shows === "load" && result.load !== undefined) return { show: "load", act, load: result.load };
   return { show: act.shows === "merge" && result.merge?.votes ? "merge" : "failover", act, pod };
 }

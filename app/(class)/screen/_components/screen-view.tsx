@@ -26,7 +26,7 @@ import { LiveRouting, liveRoutingOf } from "./live-routing";
 import { LiveLoad, LoadResult } from "./load";
 import { Lobby } from "./lobby";
 import { ManualStep, requestLines } from "./manual-step";
-import { CustomMergeResult, MergeResult } from "./merge-result";
+import { CustomMergeResult, MergeResult, ValueResult } from "./merge-result";
 import { Conclusion, Opening, StopForSlides, Terms } from "./opening";
 import { Outage, outageTitleOf, SingleServerOutage } from "./outage";
 import { Pods } from "./pods";
@@ -142,6 +142,8 @@ function SceneView({ scene, lab }: { readonly scene: Scene; readonly lab: LabSna
       return <Editing lab={lab} pod={scene.pod} />;
     case "sentence":
       return <SentenceResult lab={lab} act={scene.act} sentence={scene.sentence} />;
+    case "values":
+      return <ValueResult lab={lab} act={scene.act} values={scene.values} />;
     case "own-merge":
       return <CustomMergeResult lab={lab} act={scene.act} merged={scene.merged} />;
     case "outage":

@@ -4,8 +4,8 @@ import type { SummaryRow } from "@/lib/protocol/lab/summary";
 import { actsBehind, summaryFor, withRows } from "@/lib/teaching/lesson/conclusion";
 import { partOf, runningOrder } from "@/lib/teaching/lesson/running-order";
 import type { Act, Lesson, Stop } from "@/lib/teaching/lesson/schema";
+import { allowsMergeFunction } from "@/lib/teaching/lesson/submissions";
 import { actSystemLabel } from "@/lib/teaching/lesson/system-label";
-import { tasks } from "@/lib/teaching/lesson/tasks";
 import { defaultRow } from "./default-row";
 
 /** The schema's limit. */
@@ -34,7 +34,7 @@ const placed = ({ after: _, ...stop }: Stop, act: Act | undefined): Stop =>
 /** Keeps `compareWith` if it names an earlier act, and `runs` if it names an earlier exercise whose function fits. */
 function withoutBrokenLinks({ runs, compareWith, ...act }: Act, at: number, acts: readonly Act[]): Act {
   const earlier = (wanted: string | undefined) => acts.slice(0, at).find(({ id }) => id === wanted);
-  const isCompatible = tasks[act.task.do].allowsMergeFunction && act.cluster.merge === "app";
+  const isCompatible = allowsMergeFunction(act) && act.cluster.merge === "app";
   return {
     ...act,
     ...(earlier(runs)?.task.do === "merge" && isCompatible && { runs }),

@@ -27,6 +27,8 @@ export type FigureValue = {
   /** Stands for the whole result in the closing table, which otherwise has its first sentence. */
   readonly summary?: string;
   readonly value: string;
+  /** Replaces the value in a conclusion's table, where it has no label. */
+  readonly brief?: string;
   /** Replaces the figure's label. */
   readonly label?: string;
   /** The length of its bar, where acts are compared. */

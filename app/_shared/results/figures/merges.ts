@@ -1,5 +1,5 @@
-import { itemsInValue, lostUnder } from "@/lib/analysis/results/merged";
-import { formatCount, formatSetting } from "@/lib/protocol/format";
+import { backUnder, itemsInValue, lostUnder } from "@/lib/analysis/results/merged";
+import { capitalise, formatCount, formatSetting } from "@/lib/protocol/format";
 import type { MergePart } from "@/lib/protocol/lab/result/parts";
 import { counted, type Figure, plural } from "./figure";
 
@@ -50,8 +50,15 @@ const mergedBy = (rule: keyof typeof ruleNames): Figure => ({
     const kept = itemsInValue(value).length;
     if (merged.takenOut === null) return reading(kept, `keeps ${kept}`, `${plural(kept, "item")} kept`);
     const lost = lostUnder(merged, rule).length;
-    const outcome = `${rule === "own" ? "lost" : "loses"} ${lost || "nothing"}`;
-    return { ...reading(lost, outcome, `${plural(lost, "item")} lost`), isLoss: lost > 0 };
+    const back = backUnder(merged, rule).length;
+    const [loses, brings] = rule === "own" ? ["lost", "brought"] : ["loses", "brings"];
+    const faults = [
+      ...(lost > 0 ? [`${loses} ${formatCount(lost, "item")}`] : []),
+      ...(back > 0 ? [`${brings} back ${lost > 0 ? back : formatCount(back, "removed item")}`] : []),
+    ];
+    const outcome = faults.join(" and ") || `${loses} nothing`;
+    const brief = capitalise(outcome);
+    return { ...reading(lost, outcome, `${plural(lost, "item")} lost`), brief, isLoss: faults.length > 0 };
   },
 });
 

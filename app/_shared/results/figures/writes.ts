@@ -1,6 +1,7 @@
 import { formatDuration, listOf } from "@/lib/protocol/format";
 import type { WrittenValue } from "@/lib/protocol/lab/mechanism";
 import { formatValueForDisplay } from "../../site/names";
+import { outcomeOf } from "../value-text";
 import type { Figure } from "./figure";
 
 /** Cities that differ by less than this are not singled out. */
@@ -24,8 +25,9 @@ const latencyByCity: Figure = {
 };
 
 const values: Figure = {
-  label: "what became of the scripted values",
-  read({ values: written = [] }, { nameOf }) {
+  label: "what became of the values",
+  read({ values: written = [], notes: { mechanism } }, { nameOf }) {
+    if (mechanism?.kind === "values" && mechanism.shape !== "register") return outcomeOf(mechanism);
     const having = (...outcomes: WrittenValue["outcome"][]) =>
       written
         .filter(({ outcome }) => outcomes.includes(outcome))
@@ -41,24 +43,27 @@ const values: Figure = {
     if (lost !== undefined) {
       const key = written[0]?.key ?? "value";
       const sentence = `The ${key} ${lost} was saved, then lost.${kept === undefined ? "" : ` The ${key} is ${kept}.`}`;
-      return { sentence, value: lost, label: "saved, then lost", isLoss: true };
+      return {
+        sentence,
+        value: lost,
+        brief: `${lost} was saved, then lost`,
+        label: "saved, then lost",
+        isLoss: true,
+      };
     }
     if (siblings.length > 1) {
       const value = listOf(siblings);
-      return {
-        sentence: `${value} were ${siblings.length === 2 ? "both" : "all"} kept.`,
-        value,
-        label: "kept as siblings",
-      };
+      const brief = `${value} were ${siblings.length === 2 ? "both" : "all"} kept`;
+      return { sentence: `${brief}.`, value, brief, label: "kept as siblings" };
     }
     if (rejected !== undefined) {
       const sentence = `${kept === undefined ? "" : `${kept} was saved, and `}${rejected} was rejected.`;
-      return { sentence, value: rejected, label: "rejected" };
+      return { sentence, value: rejected, brief: `${rejected} was rejected`, label: "rejected" };
     }
     if (kept === undefined) return null;
     const sentence =
       replaced === undefined ? `${kept} was kept.` : `The later value, ${kept}, replaced ${replaced}.`;
-    return { sentence, value: kept, label: "kept" };
+    return { sentence, value: kept, brief: `${kept} was kept`, label: "kept" };
   },
 };
 

@@ -15,7 +15,7 @@ export const consistencyTerms = [
       "In a partition (P), a system loses consistency (C: acting as one copy) or availability (A: serving at every site).",
     synonyms: ["CAP"],
     note: "The C stands for consistency, which here means linearizability.",
-    example: { lesson: "carts", act: "one-seat-one-owner" },
+    example: { lesson: "carts", act: "booking-with-consensus" },
   },
   {
     id: "write-availability",

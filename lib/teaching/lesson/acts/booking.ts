@@ -6,7 +6,8 @@ import type { LibraryAct } from "./parts";
 export const seats: LibraryAct = {
   id: "one-seat-two-owners",
   title: "Booking in a partition",
-  figures: ["lost-writes", "writable-sides"],
+  figures: ["values"],
+  view: "board",
   picture: "lww",
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "book", ask: "Book one of the last seats.", by: "site" },
@@ -22,7 +23,7 @@ export const seats: LibraryAct = {
     "For each seat, the later booking wins when the copies merge.",
   ],
   predict: {
-    ask: "Both sides of a partition sell the same seats. Does everybody who booked get a seat?",
+    ask: "Both sides of a partition sell the same seats. Does every confirmed booking get its seat?",
     answers: ["Yes", "No"],
     whyNot: ["Neither side could check what the other had sold.", ""],
     truth: { metric: "lostBySide", upTo: [0, 3] },
@@ -31,39 +32,41 @@ export const seats: LibraryAct = {
   seeMs: 15_000,
   result: "merge",
   takeaway: takeawayFor("write-conflict"),
-  row: { label: "Bookings lost with last-write-wins", figure: "lost-writes" },
+  row: { label: "Six seats, with last-write-wins", figure: "values" },
   expect: [{ metric: "lostBySide", atLeast: 1 }],
 };
 
 export const oneOwner: LibraryAct = {
   ...seats,
-  id: "one-seat-one-owner",
+  id: "booking-with-consensus",
   title: "Booking with consensus",
-  figures: ["lost-writes"],
-  picture: "raft",
+  picture: "versions",
   cluster: { preset: "etcd-raft" },
   cities: 5,
+  // An election would distract from the seats.
+  leader: "many",
   task: { ...seats.task, by: "route" },
   premises: [
-    "A sale is confirmed only once three of the five servers agree to it.",
-    "The partition leaves three servers on one side, and two on the other.",
+    "One site, the leader, checks each booking in turn.",
+    "It confirms a sale only once a majority of the sites have stored it.",
+    "The partition leaves the leader with a majority.",
   ],
   predict: {
-    ask: "During a partition, three of five servers must agree to each sale. Does everybody who booked get a seat?",
-    answers: ["Yes", "No"],
-    whyNot: ["", "Three of five agreed to each sale: no seat was sold twice."],
+    ask: "Clients on both sides of a partition try to book the same seats. Is a seat sold twice?",
+    answers: ["No", "Yes"],
+    whyNot: ["", "The smaller side had no majority, so it could sell nothing."],
     truth: { metric: "lostBySide", upTo: [0, 3] },
   },
   say: {
-    predict: "The same seats, now with consensus: three of five servers must agree before a seat is sold.",
+    predict: "The same seats, but now a majority of the sites must agree before one is sold.",
     break: "The network is partitioned again. Book now!",
-    see: "Some of you have to wait, and some are told that the seat is taken.",
+    see: "Some of you cannot book at all, and some are told that the seat is taken.",
     explain:
       "No seat was sold twice, but some of you could not book at all. We chose consistency over availability.",
   },
   harmless: true,
   takeaway: takeawayFor("consensus"),
-  row: { label: "Bookings lost with consensus", figure: "lost-writes" },
+  row: { label: "Six seats, with consensus", figure: "values" },
   expect: [
     { metric: "lostBySide", equals: 0 },
     { metric: "lostWrites", equals: 0 },

@@ -1,14 +1,15 @@
 /** A shopping cart that both sides of a partition change. */
 
 import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites, type LibraryAct, type Question } from "./parts";
+import { afterFirstWrites, changeCart, type LibraryAct, type Question } from "./parts";
 
 export const oneCart: LibraryAct = {
   id: "one-cart-two-halves",
   title: "One cart, two versions",
-  figures: ["lost-writes"],
+  figures: ["values"],
   picture: "lww",
   cluster: { mode: "active-active", merge: "lww" },
+  view: "board",
   task: { do: "cart", ask: "Pack for our trip.", by: "site" },
   say: {
     predict:
@@ -32,7 +33,7 @@ export const oneCart: LibraryAct = {
   seeMs: 15_000,
   result: "merge",
   takeaway: takeawayFor("lost-update"),
-  row: { label: "Changes lost from a last-write-wins cart", figure: "lost-writes" },
+  row: { label: "Our own cart, with last-write-wins", figure: "values" },
   expect: [
     { metric: "lostBySide", atLeast: 1 },
     { check: "convergence", verdict: "holds" },
@@ -48,9 +49,9 @@ const whereIsTheTent: Question = {
 export const tentIsBack: LibraryAct = {
   id: "the-tent-is-back",
   title: "Deleting during a partition",
-  figures: ["lost-writes"],
+  figures: ["values"],
   picture: "lww",
-  headlines: [{ when: { lostWrites: true }, text: "The tent is back." }, { text: "The tent stays out." }],
+  view: "board",
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "none", ask: "Watch your cart." },
   say: {
@@ -68,33 +69,16 @@ export const tentIsBack: LibraryAct = {
     whyNot: ["The later cart still had the tent, and replaced the other.", ""],
   },
   break: [
-    { do: "op", session: "first", site: "$leader", op: { f: "add", key: "cart", value: "Tent" } },
-    {
-      afterMs: 1000,
-      do: "op",
-      session: "first",
-      site: "$leader",
-      op: { f: "add", key: "cart", value: "Rope" },
-    },
-    { afterMs: 2000, do: "partition", groups: [["$few"]] },
-    {
-      afterMs: 2000,
-      do: "op",
-      session: "second",
-      site: "$few",
-      op: { f: "remove", key: "cart", value: "Tent" },
-    },
-    {
-      afterMs: 2000,
-      do: "op",
-      session: "third",
-      site: "$many",
-      op: { f: "add", key: "cart", value: "Bread" },
-    },
+    changeCart("$leader", "add", "Tent", 0),
+    changeCart("$leader", "add", "Rope", 1000),
+    { afterMs: 3000, do: "partition", groups: [["$few"]] },
+    changeCart("$few", "remove", "Tent"),
+    changeCart("$many", "add", "Bread"),
   ],
   seeMs: 5000,
   result: "merge",
   takeaway: takeawayFor("lww"),
+  row: { label: "A removed item, with last-write-wins", figure: "values" },
   expect: [
     { metric: "lostShare", atLeast: 0.1 },
     { key: "cart", everywhere: ["Bread", "Rope", "Tent"] },
@@ -104,29 +88,28 @@ export const tentIsBack: LibraryAct = {
 export const tentStaysOut: LibraryAct = {
   ...tentIsBack,
   id: "the-tent-stays-out",
-  title: "Deleting from a CRDT set",
-  figures: ["lost-writes"],
+  title: "A set that records removals",
   picture: "crdt",
   cluster: { mode: "active-active", merge: "crdt" },
   premises: [
-    "The cart is a CRDT set, which tags each addition.",
-    "A removal records the tags that it removes, and a merge keeps that record.",
+    "The cart is now a set that records each addition and each removal.",
+    "A removal cancels the additions that its site has seen.",
+    "A merge combines the records of both sides.",
   ],
   predict: {
     ...whereIsTheTent,
     whyNot: ["", "The set records the removal, and merges that too."],
   },
   say: {
-    predict:
-      "Now the cart is a CRDT set. It tags each addition, and records which additions have been removed.",
+    predict: "Now the cart is a set that tags each addition, and records which additions have been removed.",
     break: "The same partition: one side removes the tent, and the other adds bread.",
     see: "There are two versions of the cart. Watch what happens when the partition heals.",
     explain:
-      "This is an observed-remove set. It knew that the other side’s tent was the one already removed, so both changes survived.",
+      "This is an observed-remove set, a kind of CRDT. The other side’s tent was the one already removed, so both changes survived.",
   },
   harmless: true,
   takeaway: takeawayFor("crdt"),
-  row: { label: "Changes lost from a CRDT set", figure: "lost-writes" },
+  row: { label: "A removed item, with a CRDT set", figure: "values" },
   expect: [
     { metric: "lostShare", equals: 0 },
     { key: "cart", everywhere: ["Bread", "Rope"] },

@@ -1,7 +1,7 @@
 /** Students write the function that merges two carts, and the cluster runs it. */
 
 import { takeawayFor } from "../../glossary/glossary";
-import { afterFirstWrites, type LibraryAct } from "./parts";
+import { changeCart, type LibraryAct } from "./parts";
 
 export const yourMerge: LibraryAct = {
   id: "write-your-own-merge",
@@ -14,7 +14,7 @@ export const yourMerge: LibraryAct = {
     break: "Your function is tested on 200 random partitions. Open a red mark to see why that test failed.",
     see: "What does the common ancestor, “before”, tell you that a and b do not?",
     explain:
-      "Was a missing item removed, or never added? The two carts cannot say. You need their ancestor, or a record of removals.",
+      "Was a missing item removed, or never added? The two carts cannot say. Compare each with their common ancestor.",
   },
   takeaway: takeawayFor("three-way-merge"),
 };
@@ -22,20 +22,34 @@ export const yourMerge: LibraryAct = {
 export const runYourMerge: LibraryAct = {
   id: "your-merge-runs",
   title: "Run your merge",
-  figures: ["merged-own", "merged-lww", "merged-crdt"],
-  picture: null,
+  figures: ["merged-own"],
+  picture: "versions",
+  view: "board",
   cluster: { mode: "active-active", merge: "app", causal: true },
   runs: yourMerge.id,
-  task: { do: "cart", ask: "Pack for our trip.", by: "site" },
+  task: { do: "none", ask: "Watch your cart." },
   say: {
-    predict: "Every site now resolves conflicts with one of your functions. We share one cart again.",
-    break: "The network is partitioned. Add some items and remove others.",
-    see: "Each side has an item that the other lacks. Add it: your function will receive both carts.",
-    explain: "Here is the cart that your function produced. Compare it with last-write-wins and a CRDT.",
+    predict:
+      "Every site now resolves conflicts with one of your functions. We start by packing a stove and a tent.",
+    break:
+      "The network is partitioned. One side removes both and adds bread. The other adds a torch, and the stove again.",
+    see: "Your function will receive both carts and their ancestor. What will it return?",
+    explain:
+      "A three-way merge cannot see that the stove was added again. This CRDT tags each addition, so it can, and the addition wins.",
   },
-  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
-  seeMs: 15_000,
+  break: [
+    changeCart("$leader", "add", "Stove", 0),
+    changeCart("$leader", "add", "Tent", 1000),
+    { afterMs: 3000, do: "partition", groups: [["$few"]] },
+    changeCart("$few", "remove", "Stove"),
+    changeCart("$few", "remove", "Tent", 1500),
+    changeCart("$few", "add", "Bread", 1500),
+    changeCart("$many", "add", "Torch"),
+    changeCart("$many", "add", "Stove", 1500),
+  ],
+  seeMs: 10_000,
   result: "merge",
   takeaway: takeawayFor("merge-function"),
+  row: { label: "Your merge function", figure: "merged-own" },
   expect: [{ check: "convergence", verdict: "holds" }],
 };

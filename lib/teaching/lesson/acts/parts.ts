@@ -42,3 +42,7 @@ export const primaryGoesOffline = (forMs: number): LibraryAct["break"] => [
 
 export const setPrice = (session: string, site: PlaceholderName, value: number) =>
   ({ do: "op", session, site, op: { f: "put", key: "price", value } }) as const;
+
+/** The default pause lets the class read each change on the board. */
+export const changeCart = (site: PlaceholderName, f: "add" | "remove", value: string, afterMs = 3000) =>
+  ({ afterMs, do: "op", session: `shopper-${site.slice(1)}`, site, op: { f, key: "cart", value } }) as const;

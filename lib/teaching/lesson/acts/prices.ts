@@ -24,10 +24,11 @@ export const oldPrice: LibraryAct = {
   premises: [
     "Last-write-wins compares timestamps from each site’s own clock.",
     "The first branch’s clock is 45 s fast.",
+    "The second branch changes the price less than 45 s later.",
   ],
   view: "board",
   predict: {
-    ask: "One branch sets a price. Another changes it well within 45 seconds. Which wins?",
+    ask: "One branch sets a price, and then another changes it. Which price wins?",
     answers: ["The newer one", "The older one"],
     whyNot: ["The older price has the later timestamp, so it wins.", ""],
     truth: { metric: "lostShare", upTo: [0, 1] },
@@ -42,7 +43,7 @@ export const oldPrice: LibraryAct = {
   seeMs: 10_000,
   result: "merge",
   takeaway: takeawayFor("clock-skew"),
-  row: { label: "The price by each site’s own clock", figure: "values" },
+  row: { label: "The newer price, by each site’s own clock", figure: "values" },
   expect: [
     { metric: "lostShare", atLeast: 0.4, atMost: 0.6 },
     { key: "price", everywhere: 80 },
@@ -58,12 +59,12 @@ export const hybridClocks: LibraryAct = {
   picture: "lww",
   cluster: { mode: "active-active", merge: "lww-hlc" },
   premises: [
-    "The first branch’s clock is still 45 s fast.",
+    "The later timestamp wins, and the first clock is still 45 s fast.",
     "The second branch has seen the first price before it changes it.",
     "A site stamps each write later than every write that it has seen.",
   ],
   predict: {
-    ask: "One branch sets a price. Another changes it well within 45 seconds. Which wins?",
+    ask: "One branch sets a price, and then another changes it. Which price wins?",
     answers: ["The newer one", "The older one"],
     whyNot: ["", "The second branch saw that timestamp and chose a later one."],
     truth: { metric: "lostShare", upTo: [0, 1] },
@@ -78,7 +79,7 @@ export const hybridClocks: LibraryAct = {
   },
   harmless: true,
   takeaway: takeawayFor("hybrid-logical-clock"),
-  row: { label: "The price by hybrid logical clocks", figure: "values" },
+  row: { label: "The newer price, by hybrid logical clocks", figure: "values" },
   expect: [
     { metric: "lostShare", equals: 0 },
     { key: "price", everywhere: 95 },
@@ -99,6 +100,7 @@ export const versionVectors: LibraryAct = {
   figures: ["values"],
   picture: "versions",
   cluster: { mode: "active-active", merge: "siblings" },
+  view: "board",
   task: watchPrice,
   say: {
     predict:
@@ -110,8 +112,8 @@ export const versionVectors: LibraryAct = {
       "Both vectors include the old price’s, so 10 is replaced. Neither includes the other, so the application must choose 12 or 15.",
   },
   premises: [
-    "Each write records which earlier writes its site had seen.",
-    "A write replaces only those. Clocks play no part.",
+    "A write’s vector counts the writes that it knows of from each site.",
+    "It replaces only those writes. Clocks play no part.",
     "Neither side sees the other’s price during the partition.",
   ],
   predict: {
@@ -130,7 +132,7 @@ export const versionVectors: LibraryAct = {
   result: "merge",
   harmless: true,
   takeaway: takeawayFor("version-vector"),
-  row: { label: "The prices that version vectors kept", figure: "values" },
+  row: { label: "Two concurrent prices, by version vectors", figure: "values" },
   expect: [
     { metric: "lostShare", equals: 0 },
     { check: "convergence", verdict: "holds" },
@@ -143,22 +145,23 @@ export const keptConflict: LibraryAct = {
   figures: ["values"],
   picture: "versions",
   cluster: { preset: "couchdb" },
+  view: "board",
   cities: 5,
   task: watchPrice,
   say: {
     predict: "Now we run CouchDB. During a partition, two of you will each set a different price.",
     break:
-      "Compare prices with the other side. After the heal, every site shows the same one. Where is the other?",
+      "Compare prices with the other side. After the heal, every read returns the same one. Where is the other?",
     see: "The shop’s manager has decided. Look at your price.",
     explain:
       "CouchDB shows one version and keeps the other as a conflict. It stays hidden until a person or a program resolves it.",
   },
   premises: [
     "Each side of a partition sets a different price.",
-    "CouchDB records which version each write replaces, and deletes no other.",
+    "In CouchDB, a write replaces only the version that its site had seen.",
   ],
   predict: {
-    ask: "After the partition, every site shows the same one of two prices. What happened to the other?",
+    ask: "After the partition, every read returns the same one of two prices. What happened to the other?",
     answers: ["It is kept until somebody decides", "It is gone"],
     whyNot: ["", "CouchDB stores the losing version as a conflict."],
     truth: { metric: "lostShare", upTo: [0, 1] },
@@ -174,7 +177,7 @@ export const keptConflict: LibraryAct = {
   seeMs: 6000,
   result: "merge",
   takeaway: takeawayFor("siblings"),
-  row: { label: "The price in CouchDB", figure: "values" },
+  row: { label: "Two concurrent prices in CouchDB", figure: "values" },
   expect: [
     { metric: "lostShare", equals: 0 },
     { key: "price", everywhere: 14 },
@@ -187,6 +190,7 @@ export const rejectedConflict: LibraryAct = {
   figures: ["values"],
   picture: "versions",
   cluster: { preset: "galera" },
+  view: "board",
   cities: 5,
   task: watchPrice,
   say: {
@@ -217,7 +221,7 @@ export const rejectedConflict: LibraryAct = {
   seeMs: 8000,
   result: "failover",
   takeaway: takeawayFor("certification"),
-  row: { label: "The price in Galera", figure: "values" },
+  row: { label: "Two concurrent prices in Galera", figure: "values" },
   expect: [
     { metric: "refusedShare", equals: 0.5 },
     { metric: "lostWrites", equals: 0 },

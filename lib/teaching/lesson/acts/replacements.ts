@@ -10,6 +10,7 @@ export const replacements: Readonly<Record<string, string>> = {
   "monzo-2019": "stand-ins",
   "one-fast-clock": "old-price",
   "one-seat": "one-seat-two-owners",
+  "one-seat-one-owner": "booking-with-consensus",
   "pagerduty-2013": "four-lose-two",
   patient: "choose-a-timeout",
   "razorpay-2019": "leader-dies",

@@ -72,7 +72,7 @@ const ownMerge = bundle({
   acts: [
     { act: oneCart, terms: [definitions.activeActive, takeawayFor("network-partition")] },
     { act: yourMerge },
-    { act: runYourMerge },
+    { act: runYourMerge, terms: [takeawayFor("crdt")] },
   ],
 });
 

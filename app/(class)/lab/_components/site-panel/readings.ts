@@ -26,6 +26,8 @@ export function readingsOf(view: RunningSeat, task: ActTask, nameOf: NameOf): re
     return [servingSite(view, nameOf)];
   const { engine } = view;
   const { load, replication } = engine;
+  // An act about conflicting values is taught before logs and terms are.
+  if (engine.ballot && isAbout(view, "values")) return [];
   const readings = replication
     ? [logReading(view, replication, nameOf), leadershipReading(engine, nameOf)]
     : [valueReading(engine, task, nameOf), timestampReading(engine, task.key)];

@@ -97,8 +97,6 @@ test.each<[ActSnapshot["asks"], ResultOverrides, string]>([
 });
 
 test.each([
-  ["carts", "the-tent-is-back", { writes: { lost: 1 } }, "1 saved vote is gone. The tent is back."],
-  ["carts", "the-tent-stays-out", {}, "Every saved vote survived. The tent stays out."],
   [
     "five-nines",
     "by-itself",
