@@ -1,21 +1,11 @@
 import { expect, type Page } from "@playwright/test";
-import { importableActs, lessonNamed } from "../../lib/teaching/lesson/bundled/all"; //TMP
 import { test } from "./fixtures";
-import { command, createLab } from "./lab-server"; //TMP
 import { nextButton, openSeat, pressNext, pressNextUntil } from "./tabs";
 
 const button = (page: Page, name: string | RegExp) => page.getByRole("button", { name });
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 const ask = "Is a replica a backup?";
 const conclusion = "After the timeout, and not every write survives.";
-async function shot(p: Page, n: string, both = false) {
-  await p.screenshot({ path: `/tmp/ed-shots/${n}.png` });
-  if (!both) return;
-  const v = p.viewportSize()!;
-  await p.setViewportSize({ width: 390, height: 844 });
-  await p.screenshot({ path: `/tmp/ed-shots/${n}-phone.png`, fullPage: true });
-  await p.setViewportSize(v);
-} //TMP
 
 /** Keeps one act of “Failover, hands on”, and adds a stop, a question and an act from the library. */
 async function editHandsOn(page: Page): Promise<void> {
@@ -25,11 +15,9 @@ async function editHandsOn(page: Page): Promise<void> {
     await button(page, "Remove this act").click();
   }
   await expect(page.getByText("No earlier act has the id")).toHaveCount(0);
-  await shot(page, "removed"); //TMP
   await parts.first().getByRole("button").click();
 
   await button(page, "Add an act").click();
-  await shot(page, "add"); //TMP
   await button(page, "Stop for my slides").click();
   await page.getByLabel("Title").fill("How leases work");
   await button(page, "Add an act").click();
@@ -37,21 +25,16 @@ async function editHandsOn(page: Page): Promise<void> {
   await page.getByRole("textbox", { name: "Question" }).fill(ask);
   await page.getByRole("radio", { name: "B: No" }).press("Space");
   await page.getByLabel("Why B is right").fill("It copies mistakes too.");
-  await shot(page, "question", true); //TMP
 
   await button(page, "Add an act").click();
   await page.getByLabel("Search the acts").fill("split brain");
   await button(page, /^Failover without fencing/).click();
   await expect(page.getByRole("region", { name: "Preview" })).toContainText("(expected)");
-  await shot(page, "search", true); //TMP
   await button(page, "Add this act").click();
-  await button(page, "Remove this act").scrollIntoViewIfNeeded();
-  await shot(page, "act"); //TMP
 
   await button(page, "Review the conclusion").click();
   await page.getByRole("textbox", { name: "Conclusion" }).fill(conclusion);
   await page.getByLabel("Label of row 2").fill("Split brain lasted");
-  await shot(page, "conclusion-form", true); //TMP
 }
 
 test("a lecturer edits a lesson, prints its plan and teaches it to its conclusion", { tag: "@long" }, async ({
@@ -60,31 +43,6 @@ test("a lecturer edits a lesson, prints its plan and teaches it to its conclusio
   server,
 }) => {
   test.setTimeout(600_000);
-  context.setDefaultTimeout(60_000); //TMP
-  await teacher.setViewportSize({ width: 1440, height: 900 }); //TMP
-  {
-    const all = importableActs()
-      .flatMap(({ acts }) => acts)
-      .filter((a) => a.row);
-    for (const [id, n] of [
-      ["lecture-4", 3],
-      ["hands-on", 11],
-    ] as const) {
-      const base = lessonNamed(id)!;
-      const lesson = {
-        ...base,
-        acts: [...base.acts, ...all.filter((a) => !base.acts.some((b) => b.id === a.id)).slice(0, n)],
-        stops: [{ id: "z", title: "Z", minutes: 1, after: "" }],
-      };
-      lesson.stops[0]!.after = lesson.acts.at(-1)!.id;
-      const lab = await createLab(server, { lesson });
-      await command(server, lab, { do: "act", id: "z" } as never);
-      await command(server, lab, { do: "next" });
-      await teacher.goto(`${server.origin}/screen/${lab.code}`);
-      await teacher.getByRole("table").first().waitFor();
-      await shot(teacher, `long-${id}`);
-    }
-  } //TMP
   await teacher.goto(`${server.origin}/lesson?from=hands-on`);
   await editHandsOn(teacher);
 
@@ -95,10 +53,8 @@ test("a lecturer edits a lesson, prints its plan and teaches it to its conclusio
     /Stops12:00.*How leases work.*No \(right\).*2\. Failover without fencing.*Split brain lasted/,
   );
   await expect(button(plan, "Print")).toBeEnabled();
-  await plan.screenshot({ path: "/tmp/ed-shots/plan.png", fullPage: true }); //TMP
   await plan.getByRole("link", { name: "All lessons" }).click();
   await expect(plan.getByRole("link", { name: /^Print plan of/ })).toBeVisible();
-  await shot(plan, "list", true); //TMP
   await plan.close();
 
   await button(teacher, "Start with my class").click();
@@ -122,22 +78,14 @@ test("a lecturer edits a lesson, prints its plan and teaches it to its conclusio
   await playNextAct();
   await goTo("Stop for your slides");
   for (const page of [projector, phone]) await expect(headline(page)).toHaveText("How leases work");
-  await shot(teacher, "c-slides");
-  await shot(projector, "p-slides");
-  await shot(phone, "s-slides"); //TMP
   await goTo("Ask your question");
   await button(phone, "B: No").click();
   await expect(projector.getByText(/1\s*of 1 has/)).toBeVisible();
   await phone.reload();
   await expect(button(phone, "B: No")).toHaveAttribute("aria-pressed", "true");
-  await shot(teacher, "c-q", true);
-  await shot(projector, "p-q");
-  await shot(phone, "s-q"); //TMP
   await goTo("Show the answer");
   await expect(projector.getByRole("main")).toContainText("1 of 1 got it right");
   await expect(headline(phone)).toHaveText("You were right.");
-  await shot(projector, "p-a");
-  await shot(phone, "s-a"); //TMP
   await playNextAct();
 
   await goTo("Show the conclusion");
@@ -146,10 +94,8 @@ test("a lecturer edits a lesson, prints its plan and teaches it to its conclusio
     "Failover after a silent failure",
     "Split brain lasted",
   ]);
-  await shot(projector, "p-end"); //TMP
   await phone.getByRole("link", { name: "Open the report" }).click();
   await phone.getByText(ask).click();
   await expect(phone.getByText("(right, chosen by 1)")).toBeVisible();
-  await shot(phone, "s-report"); //TMP
   await expect(projector.getByRole("cell").filter({ hasText: /\d s/ })).toHaveCount(2);
 });

@@ -34,7 +34,7 @@ export const automatic: LibraryAct = {
     ask: "Which is the highest rate of crashes that stays within five nines?",
     answers: ["Every day", "Every week", "About once a month", "Once a year"],
     whyNot: [
-      "365 outages of 3 s come to over 1,000 s.",
+      "A year of them, at 3 s each, is over 1,000 s.",
       "",
       "That fits, but so do 52 outages of 3 s.",
       "That fits, but so do 52 outages of 3 s.",

@@ -97,7 +97,7 @@ const proxy = { proxyCheckMs: 1000, fall: 3, rise: 2 } as const;
 export const byProxy: LibraryAct = {
   ...common,
   id: "by-proxy",
-  title: "A load balancer with health checks",
+  title: "A load balancer",
   figures: ["clients-wait", "failover-time"],
   cluster: { preset: "postgres-async", route: proxy },
   say: {
@@ -254,7 +254,7 @@ const slowReplication = {
 
 export const clientsMove: LibraryAct = {
   id: "clients-move",
-  title: "Sticky sessions, until clients move",
+  title: "Sticky sessions",
   figures: ["lost-writes"],
   picture: "routing",
   headlines: [{ when: { lostWrites: true }, text: "Clients overwrote their own votes." }],
