@@ -8,10 +8,10 @@ declare const FAULTLINE_ROOT: string | undefined;
 
 const root = typeof FAULTLINE_ROOT === "undefined" ? null : FAULTLINE_ROOT;
 
-/** False in the static export and in a run saved as one file. */
+/** False in the static export and in a single file. */
 export const hasServer = root === null;
 
-/** A run saved as one file has no other page to link to. */
+/** A saved run or a take-home file. */
 export const isSingleFile = root === "";
 
 /** `/solo?embed` shows nothing but the run. */
@@ -23,10 +23,26 @@ export function isEmbed(section: string, query: Pick<URLSearchParams, "keys">): 
 export const hostedUrl = (url: string) =>
   "faultlineCleanUrls" in globalThis ? url.replace(/(index)?\.html(?=$|[?#])/, "") : url;
 
-/** The export may be served under any path, so its links are relative. A single file links only to itself. */
+/**
+ * The export may be served under any path, so its links are relative. A take-home file keeps a page's address in its
+ * fragment, because its host may need the query. A link to a page that a single file lacks is empty.
+ */
 function hrefOf(route: string, suffix: string): string {
   if (root === null) return `/${route}`;
-  return isSingleFile ? "" : hostedUrl(`${root}${route}${suffix}`);
+  if (isSingleFile) return /^(challenges|merge)/.test(route) ? `#/${route}` : "";
+  return hostedUrl(`${root}${route}${suffix}`);
+}
+
+/** `location`, for a page that a take-home file can show. */
+export function pageAddress(): Pick<URL, "pathname" | "search" | "hash"> {
+  return isSingleFile ? new URL(location.hash.slice(1), "file:///") : location;
+}
+
+/** A link to another query or fragment of such a page. */
+export function samePageHref(rest: string): string {
+  if (!isSingleFile) return rest || location.pathname;
+  const { pathname, search } = pageAddress();
+  return `#${pathname}${rest.startsWith("#") ? search : ""}${rest}`;
 }
 
 /** The URL of a page that needs no server. */

@@ -8,7 +8,7 @@ import { handInHash, idsInQuery, listHref, withSet } from "@/app/_shared/homewor
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { CopyLink } from "@/app/_shared/ui/copy-link";
 import { MessagePage } from "@/app/_shared/ui/message-page";
-import { pageHref } from "@/app/_shared/ui/page-links";
+import { pageAddress, pageHref } from "@/app/_shared/ui/page-links";
 import { PagePlaceholder } from "@/app/_shared/ui/page-placeholder";
 import { trimLink } from "@/app/_shared/ui/trim-link";
 import { must } from "@/lib/kernel/assert";
@@ -53,7 +53,7 @@ export function ExerciseEntry() {
 function Workshop({ opened }: { readonly opened: MergeDraft }) {
   const [draft, setDraft] = useState(opened);
   const progress = useProgress();
-  const [setIds] = useState(() => idsInQuery(location.search));
+  const [setIds] = useState(() => idsInQuery(pageAddress().search));
   const isHomework = setIds.length > 0;
   // Code that could not be saved, or came from a link, must survive a visit to another exercise.
   const visited = useRef(new Map<string, MergeDraft>());
@@ -154,9 +154,9 @@ function Step({ label, to, onGo, children }: StepProps) {
 
 /** The code in the link, else the exercise named in the address, else the one edited last, else the first. */
 async function draftFromUrl(): Promise<Result<MergeDraft, string>> {
-  const shared = await solutionInLink(location.hash.slice(1));
+  const shared = await solutionInLink(pageAddress().hash.slice(1));
   if (!shared.ok) return shared;
-  const named = shared.value?.exercise ?? new URLSearchParams(trimLink(location.search)).get("exercise");
+  const named = shared.value?.exercise ?? new URLSearchParams(trimLink(pageAddress().search)).get("exercise");
   const wanted = named || lastEditedExercise();
   const exercise = exercises.find(({ id }) => id === wanted);
   if (named && exercise === undefined)

@@ -3,6 +3,7 @@ import { itemHref, listHref } from "@/app/_shared/homework/links";
 import { buttonClass } from "@/app/_shared/ui/button";
 import { cx } from "@/app/_shared/ui/cx";
 import { Notice } from "@/app/_shared/ui/notice";
+import { samePageHref } from "@/app/_shared/ui/page-links";
 import { chaptersOf } from "@/lib/teaching/challenge/homework/course";
 import { countSolved, statusOf } from "@/lib/teaching/challenge/homework/status";
 import { useHomeworkSet } from "../progress/use-course";
@@ -48,7 +49,7 @@ export function ChallengeList() {
             </a>
           )}
           <a
-            href="#your-progress"
+            href={samePageHref("#your-progress")}
             className="py-2.5 text-base underline underline-offset-4 lg:not-focus:sr-only"
           >
             Hand in or set homework

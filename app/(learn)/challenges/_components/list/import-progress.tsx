@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { dropFragment } from "@/app/_shared/drafts/address";
 import { idsInQuery, withSet } from "@/app/_shared/homework/links";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
@@ -28,7 +29,7 @@ export function ImportProgress() {
   }, []);
   function close(): void {
     setInput(null);
-    history.replaceState(null, "", location.pathname + location.search);
+    dropFragment();
   }
   return (
     <>

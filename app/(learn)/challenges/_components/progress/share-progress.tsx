@@ -1,9 +1,11 @@
 "use client";
 import { useEffect, useMemo, useState } from "react";
+import { dropFragment } from "@/app/_shared/drafts/address";
 import { handInHash, idsInQuery, listHref, shareableUrl } from "@/app/_shared/homework/links";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { Modal } from "@/app/_shared/ui/modal";
+import { pageAddress } from "@/app/_shared/ui/page-links";
 import {
   maxNameChars,
   type Submission,
@@ -26,8 +28,8 @@ export function ShareProgress({ className }: { readonly className: string }) {
   const { isLoaded } = useProgress();
   const isHomework = useHomeworkSet().ids.length > 0;
   useEffect(() => {
-    if (location.hash !== handInHash) return;
-    history.replaceState(null, "", location.pathname + location.search);
+    if (pageAddress().hash !== handInHash) return;
+    dropFragment();
     setOpen(true);
   }, []);
   return (
@@ -94,7 +96,10 @@ function useLink(submission: Submission): string {
     let isCurrent = true;
     void submissionFragment(submission).then((fragment) => {
       if (isCurrent)
-        setMade({ submission, link: shareableUrl(`${listHref(idsInQuery(location.search))}#${fragment}`) });
+        setMade({
+          submission,
+          link: shareableUrl(`${listHref(idsInQuery(pageAddress().search))}#${fragment}`),
+        });
     });
     return () => {
       isCurrent = false;

@@ -1,11 +1,12 @@
 import { useMemo } from "react";
 import { idsInQuery, itemHref, listHref } from "@/app/_shared/homework/links";
+import { pageAddress } from "@/app/_shared/ui/page-links";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 import { course, itemsWithIds } from "@/lib/teaching/challenge/homework/course";
 
 /** The homework set in the address. Without one, `ids` is empty and `items` is the whole course. */
 export function useHomeworkSet() {
-  const search = useHydrated() ? location.search : "";
+  const search = useHydrated() ? pageAddress().search : "";
   return useMemo(() => {
     const named = idsInQuery(search);
     const items = itemsWithIds(named);
