@@ -16,6 +16,12 @@ test.each(["version-1.json", "version-1-link.txt"])("%s opens whole", async (nam
   expect(found.map(({ submission }) => submission)).toEqual([{ ok: true, value: saved }]);
 });
 
+test("a hand-in that names no set opens whole", async () => {
+  const text = fixture("version-1-no-set.json");
+  const [found] = await submissionsInFile(new File([text], "progress.json"), 1);
+  expect(found?.submission).toEqual({ ok: true, value: JSON.parse(text) });
+});
+
 test("a file keeps the finished acts of the self-paced lectures", async () => {
   const [found] = await submissionsInFile(new File([fixture("version-1-acts.json")], "progress.json"), 1);
   expect(found?.submission).toMatchObject({ ok: true, value: { acts: ["one-server", "leader-dies"] } });
