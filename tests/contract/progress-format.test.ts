@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { submissionsInFile } from "@/app/(learn)/challenges/_components/progress/submission-file";
+import { submissionsInFile } from "@/app/(learn)/_shared/progress/submission-file";
 import { answerTo } from "@/lib/teaching/challenge/homework/answer";
 import { course } from "@/lib/teaching/challenge/homework/course";
 import { markAnswer } from "@/lib/teaching/challenge/homework/mark";

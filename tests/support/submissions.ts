@@ -1,4 +1,4 @@
-import { submissionFragment } from "../../app/(learn)/challenges/_components/progress/submission-link";
+import { submissionFragment } from "../../app/(learn)/_shared/progress/submission-link";
 import {
   type Submission,
   submissionFormat,

@@ -1,13 +1,13 @@
 "use client";
 import type { ReactNode } from "react";
 import { Notice } from "@/app/_shared/ui/notice";
+import { ShareProgress } from "@/app/(learn)/_shared/progress/share-progress";
+import { useCourse } from "@/app/(learn)/_shared/progress/use-course";
+import { useDesignProgress } from "@/app/(learn)/_shared/progress/use-progress";
 import { must } from "@/lib/kernel/assert";
 import { briefs, findBrief } from "@/lib/teaching/challenge/design/briefs/all";
 import type { Brief } from "@/lib/teaching/challenge/design/schema";
 import { Board, Controls, headline, mainButton, plainButton } from "../play/board";
-import { ShareProgress } from "../progress/share-progress";
-import { useCourse } from "../progress/use-course";
-import { useDesignProgress } from "../progress/use-progress";
 import { DesignEditor, settingsId } from "./design-editor";
 import { DesignStage } from "./design-stage";
 import { Requirements } from "./requirements";

@@ -1,7 +1,7 @@
 import { useEffect, useState } from "react";
+import { useDesignProgress } from "@/app/(learn)/_shared/progress/use-progress";
 import { readDesign } from "@/lib/teaching/challenge/design/design";
 import type { Brief } from "@/lib/teaching/challenge/design/schema";
-import { useDesignProgress } from "../progress/use-progress";
 import type { DesignRequest } from "./design-worker";
 import { type Draft, designOf, isSameJson, openDraft } from "./draft";
 import { useVerdict } from "./use-verdict";

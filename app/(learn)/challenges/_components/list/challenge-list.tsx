@@ -4,10 +4,10 @@ import { buttonClass } from "@/app/_shared/ui/button";
 import { cx } from "@/app/_shared/ui/cx";
 import { Notice } from "@/app/_shared/ui/notice";
 import { samePageHref } from "@/app/_shared/ui/page-links";
+import { useHomeworkSet } from "@/app/(learn)/_shared/progress/use-course";
+import { useProgress } from "@/app/(learn)/_shared/progress/use-progress";
 import { chaptersOf } from "@/lib/teaching/challenge/homework/course";
 import { countSolved, statusOf } from "@/lib/teaching/challenge/homework/status";
-import { useHomeworkSet } from "../progress/use-course";
-import { useProgress } from "../progress/use-progress";
 import { Chapter } from "./chapter";
 import { ProgressPanel } from "./progress-panel";
 

@@ -6,13 +6,17 @@ import { TextField } from "@/app/_shared/ui/field";
 import { Modal } from "@/app/_shared/ui/modal";
 import { challengeHref } from "@/app/_shared/ui/page-links";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
+import { importProgress } from "@/app/(learn)/_shared/progress/store";
+import { submissionsInFile } from "@/app/(learn)/_shared/progress/submission-file";
+import {
+  type Received,
+  submissionFragment,
+  submissionsInText,
+} from "@/app/(learn)/_shared/progress/submission-link";
 import { err } from "@/lib/kernel/result";
 import { course } from "@/lib/teaching/challenge/homework/course";
 import type { Submission } from "@/lib/teaching/challenge/homework/submission";
 import { FileButton } from "../progress/file-button";
-import { importProgress } from "../progress/store";
-import { submissionsInFile } from "../progress/submission-file";
-import { type Received, submissionFragment, submissionsInText } from "../progress/submission-link";
 
 /** Opening a progress link asks first: the reader may be a teacher, who does not want the student's progress. */
 export function ImportProgress() {

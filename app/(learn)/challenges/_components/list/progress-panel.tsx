@@ -2,11 +2,12 @@ import { withSet } from "@/app/_shared/homework/links";
 import { buttonClass } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { challengeHref } from "@/app/_shared/ui/page-links";
+import { ShareProgress } from "@/app/(learn)/_shared/progress/share-progress";
+import { deleteProgress } from "@/app/(learn)/_shared/progress/store";
+import { useProgress } from "@/app/(learn)/_shared/progress/use-progress";
 import { formatCount } from "@/lib/protocol/format";
+import { forgetPlayStates } from "../play/play-state";
 import { ProgressBar } from "../progress/progress-bar";
-import { ShareProgress } from "../progress/share-progress";
-import { deleteProgress } from "../progress/store";
-import { useProgress } from "../progress/use-progress";
 import { ImportProgress } from "./import-progress";
 import { SetHomework } from "./set-homework";
 
@@ -36,7 +37,10 @@ export function ProgressPanel({ solved, total, setIds }: Props) {
           question="Delete your progress?"
           explain="This deletes your name, finished acts, moves, designs and merge code from this browser. Links and files that you have shared still work."
           confirm="Delete"
-          onConfirm={deleteProgress}
+          onConfirm={() => {
+            deleteProgress();
+            forgetPlayStates();
+          }}
         />
       </div>
       <h2 className="mt-8 border-t border-line pt-7 font-strong text-title">For teachers</h2>

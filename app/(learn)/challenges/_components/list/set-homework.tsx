@@ -3,8 +3,8 @@ import { linkWarning, listHref, shareableUrl } from "@/app/_shared/homework/link
 import { Button } from "@/app/_shared/ui/button";
 import { Modal } from "@/app/_shared/ui/modal";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
+import { LinkField } from "@/app/(learn)/_shared/progress/link-field";
 import { type CourseItem, chaptersOf, course } from "@/lib/teaching/challenge/homework/course";
-import { LinkField } from "../progress/link-field";
 
 /** Lets a teacher make a link to a set of challenges, starting from the set on screen. */
 export function SetHomework({ setIds }: { readonly setIds: readonly string[] }) {

@@ -1,9 +1,9 @@
 import type { MouseEvent, ReactNode } from "react";
+import { useCourse } from "@/app/(learn)/_shared/progress/use-course";
 import { mayMoveFocus } from "@/app/(learn)/_shared/ui/focus";
 import { formatCount } from "@/lib/protocol/format";
 import { challenges } from "@/lib/teaching/challenge/bundled/all";
 import type { Challenge } from "@/lib/teaching/challenge/schema";
-import { useCourse } from "../progress/use-course";
 
 const control =
   "rounded-2xl border text-base leading-tight font-strong aria-disabled:cursor-not-allowed aria-disabled:opacity-50";

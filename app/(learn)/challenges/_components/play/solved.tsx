@@ -1,6 +1,6 @@
 import { WithTerms } from "@/app/_shared/glossary/term";
-import { ShareProgress } from "../progress/share-progress";
-import { useCourse } from "../progress/use-course";
+import { ShareProgress } from "@/app/(learn)/_shared/progress/share-progress";
+import { useCourse } from "@/app/(learn)/_shared/progress/use-course";
 import { Board, Controls, focusOnMount, headline, Intro, mainButton, plainButton, textButton } from "./board";
 import { Stage } from "./stage";
 import type { Game } from "./use-game";

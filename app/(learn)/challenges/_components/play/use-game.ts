@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useMemo, useState } from "react";
+import { useChallengeProgress } from "@/app/(learn)/_shared/progress/use-progress";
 import { type Attempt, moveAtMs, movesOf, scenarioOf } from "@/lib/teaching/challenge/attempt";
 import type { Challenge, Fix, Move } from "@/lib/teaching/challenge/schema";
-import { useChallengeProgress } from "../progress/use-progress";
 import { freshState, loadPlayState, type PlayState, savePlayState } from "./play-state";
 import { usePlayhead } from "./use-playhead";
 import { useSimulation, useSimulator } from "./use-simulation";

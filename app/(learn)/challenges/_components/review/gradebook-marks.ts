@@ -1,8 +1,8 @@
 /** Decides which mark goes to which student of a gradebook. Every doubtful case is listed for the teacher. */
 
+import type { Sender } from "@/app/(learn)/_shared/progress/submission-link";
 import { err, ok, type Result } from "@/lib/kernel/result";
 import { listOf } from "@/lib/protocol/format";
-import type { Sender } from "../progress/submission-link";
 import { type Assignment, type Gradebook, numberIn, type Student } from "./gradebook";
 import { normalised, plainId } from "./identity";
 import { nameOf, type Row } from "./rows";

@@ -1,9 +1,9 @@
 /** Reads and writes Moodle's grading worksheet and Canvas's gradebook export. */
 
 import Papa from "papaparse";
+import type { Platform } from "@/app/(learn)/_shared/progress/submission-link";
 import { byteOrderMark, escapeFormula } from "@/lib/kernel/csv";
 import { err, ok, type Result } from "@/lib/kernel/result";
-import type { Platform } from "../progress/submission-link";
 import { familyNameTitle, givenNameTitle, plainId } from "./identity";
 import { countFilled, delimiters, parseTable, type Table } from "./table";
 

@@ -1,9 +1,9 @@
 /** Reads whatever a teacher gives the review: text, files, and a learning platform's zip or folder. */
 
 import { unzipSync } from "fflate";
+import { maxFileBytes, submissionsInFile, tooLarge } from "@/app/(learn)/_shared/progress/submission-file";
+import type { Sender } from "@/app/(learn)/_shared/progress/submission-link";
 import { err, ok, type Result } from "@/lib/kernel/result";
-import { maxFileBytes, submissionsInFile, tooLarge } from "../progress/submission-file";
-import type { Sender } from "../progress/submission-link";
 import { readGradebook } from "./gradebook";
 import type { HandIn } from "./identity";
 import { handInsInText, oneHandIn } from "./sheet";

@@ -1,6 +1,6 @@
 /** Which columns of a sheet identify the student. The page suggests them, and the teacher decides. */
 
-import type { Received, Sender } from "../progress/submission-link";
+import type { Received, Sender } from "@/app/(learn)/_shared/progress/submission-link";
 import type { Table } from "./table";
 
 /** Column indexes, or -1 for none. */

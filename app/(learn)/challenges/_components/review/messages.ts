@@ -1,7 +1,12 @@
 /** Reads hand-ins from pasted mail, chat logs and lists. A link gets a name only if the text leaves no doubt whose it is. */
 
+import {
+  type Link,
+  noProgress,
+  type Received,
+  submissionsInText,
+} from "@/app/(learn)/_shared/progress/submission-link";
 import { err } from "@/lib/kernel/result";
-import { type Link, noProgress, type Received, submissionsInText } from "../progress/submission-link";
 import { type Cue, cuesIn, headerIn, joinCueLines } from "./name-cues";
 
 /** Links that follow each other on a line, with no words between them. */

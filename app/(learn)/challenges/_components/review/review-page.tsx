@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
 import { listHref } from "@/app/_shared/homework/links";
-import { useHomeworkSet } from "../progress/use-course";
+import { useHomeworkSet } from "@/app/(learn)/_shared/progress/use-course";
 import type { HandIn } from "./identity";
 import { ReviewResults } from "./review-results";
 import { SubmissionForm } from "./submission-form";

@@ -1,8 +1,8 @@
+import type { Sender } from "@/app/(learn)/_shared/progress/submission-link";
 import { csvTable } from "@/lib/kernel/csv";
 import { abridge, listOf } from "@/lib/protocol/format";
 import { type Answer, answerTo, type Mark, outcomeLabels } from "@/lib/teaching/challenge/homework/answer";
 import type { CourseItem } from "@/lib/teaching/challenge/homework/course";
-import type { Sender } from "../progress/submission-link";
 import { type HandIn, type Identities, normalised, senderOf } from "./identity";
 
 /** Equal answers have equal keys, and are replayed only once. */

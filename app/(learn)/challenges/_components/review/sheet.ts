@@ -1,7 +1,7 @@
 /** Reads hand-ins from a form's export or a pasted spreadsheet. Any other text is read as messages. */
 
+import { noProgress, type Received, submissionsInText } from "@/app/(learn)/_shared/progress/submission-link";
 import { err } from "@/lib/kernel/result";
-import { noProgress, type Received, submissionsInText } from "../progress/submission-link";
 import { type HandIn, hasProgress, isEmail, otherPersonTitle, suggestIdentity } from "./identity";
 import { handInsInMessages } from "./messages";
 import { countFilled, delimiters, parseTable, type Table } from "./table";

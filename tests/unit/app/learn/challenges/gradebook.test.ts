@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { Sender } from "@/app/(learn)/challenges/_components/progress/submission-link";
+import type { Sender } from "@/app/(learn)/_shared/progress/submission-link";
 import {
   gradebookCsv,
   readGradebook,

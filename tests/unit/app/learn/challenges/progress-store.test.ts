@@ -10,7 +10,7 @@ import {
   recordChallenge,
   recordDesign,
   recordName,
-} from "@/app/(learn)/challenges/_components/progress/store";
+} from "@/app/(learn)/_shared/progress/store";
 import { course } from "@/lib/teaching/challenge/homework/course";
 import { submissionWith } from "../../../../support/submissions";
 import { memoryStorage } from "../../shared/drafts/memory-storage";

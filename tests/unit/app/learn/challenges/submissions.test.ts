@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { idsInQuery } from "@/app/_shared/homework/links";
-import { submissionsInFile } from "@/app/(learn)/challenges/_components/progress/submission-file";
-import { submissionsInText } from "@/app/(learn)/challenges/_components/progress/submission-link";
+import { submissionsInFile } from "@/app/(learn)/_shared/progress/submission-file";
+import { submissionsInText } from "@/app/(learn)/_shared/progress/submission-link";
 import { handInsInMessages } from "@/app/(learn)/challenges/_components/review/messages";
 import { reviewCsv, rowsOf } from "@/app/(learn)/challenges/_components/review/rows";
 import { itemsWithIds } from "@/lib/teaching/challenge/homework/course";

@@ -2,7 +2,7 @@ import { deflateRawSync } from "node:zlib";
 import { expect, test } from "vitest";
 import { decodeRunLink } from "@/app/_shared/player/decode-run-link";
 import { isDataFragment } from "@/app/_shared/ui/fragment";
-import { submissionsInText } from "@/app/(learn)/challenges/_components/progress/submission-link";
+import { submissionsInText } from "@/app/(learn)/_shared/progress/submission-link";
 import { solutionInLink } from "@/app/(learn)/merge/_components/link";
 import { lessonInLink } from "@/app/(teach)/_shared/lesson-drafts/link";
 import { hash32 } from "@/lib/kernel/random";

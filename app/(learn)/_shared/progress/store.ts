@@ -9,7 +9,6 @@ import {
   mergeChallengeProgress,
 } from "@/lib/teaching/challenge/homework/progress";
 import { maxNameChars, type Progress } from "@/lib/teaching/challenge/homework/submission";
-import { forgetPlayStates } from "../play/play-state";
 import { importExercises, readExercises } from "./exercise-progress";
 
 // Each item has its own key, and every write merges with what is stored, so tabs keep each other's progress.
@@ -107,6 +106,5 @@ export function deleteProgress(): void {
   for (const kind of ["challenge", "design", "student", "solved", "merge", "act"] as const)
     for (const id of draftIds(kind)) writeItem(draftKey(kind, id), null);
   unsaved.clear();
-  forgetPlayStates();
   notify();
 }
