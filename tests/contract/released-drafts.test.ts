@@ -27,8 +27,8 @@ describe.each(releasesSince("0e7dd0a"))("the draft store of %s", (release) => {
   test("homework keeps its name, challenges, designs, solved exercises and finished acts", async () => {
     // The store caches what it reads, so this test needs a copy of its own.
     vi.resetModules();
-    const { progressSnapshot } = await import("../../app/(learn)/_shared/progress/store");
+    const { currentProgress } = await import("../../app/(learn)/_shared/progress/store");
     vi.resetModules();
-    expect(progressSnapshot().progress).toMatchObject(progress);
+    expect(currentProgress()).toMatchObject(progress);
   });
 });

@@ -156,5 +156,5 @@ test("both editors say when storage is full", async ({ page, server }) => {
   await button(page, "Next exercise").click();
   await button(page, "Previous exercise").click();
   await expect(editor(page)).toHaveText("// unsaved");
-  await expect(page.getByText("not saved")).toBeVisible();
+  await expect(page.getByText("cannot store your progress")).toBeVisible();
 });

@@ -154,7 +154,7 @@ test("an exported challenge is judged under any base path", async ({ page }) => 
   await page.goto(`${root}challenges/single-point-of-failure.html`);
   await page.getByRole("button", { name: "Crash Virginia" }).click();
   await page.getByRole("button", { name: "Run to the end" }).click();
-  await page.getByRole("link", { name: "Next challenge" }).click();
+  await page.getByRole("link", { name: "Skip for now" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("We have a replica");
   expect(badRequests).toEqual([]);
 });

@@ -134,7 +134,11 @@ test("on a phone, the set follows the student to the hand-in, and Start again fo
   await expect(page.getByRole("button", { name: "Run to the end" })).toBeInViewport();
   await press("Cut the link between Virginia and Frankfurt");
   await press("Run to the end");
+  await press("Choose a fix");
+  await expect(page.getByRole("group", { name: "Fixes" })).toBeInViewport({ ratio: 1 });
+  await expect(page.getByRole("button", { name: "Hand in" })).toBeHidden();
   await press("Asynchronous replication");
+  await expect(page.getByText("This address may not work tomorrow")).toBeVisible();
   await expect(page.getByRole("heading", { name: /^Solved.*costs/ })).toBeVisible();
   await expect(page.getByRole("row", { name: /Virginia is then destroyed 0 \d+ worse/ })).toBeVisible();
   await expect(page.getByRole("link", { name: "Next challenge" })).toBeInViewport();
@@ -144,7 +148,11 @@ test("on a phone, the set follows the student to the hand-in, and Start again fo
   const exercise = page.getByRole("list", { name: "Merge exercises" }).getByRole("link");
   await expect(exercise).toHaveCount(1);
   await exercise.click();
-  await page.getByRole("link", { name: "Hand in", exact: true }).click();
+  await press("Hand in");
+  await expect(page.getByRole("dialog")).toContainText(/solved 1 of 3.*no marks for.*Not started/);
+  await expect(page.getByRole("button", { name: "Download file" })).toBeDisabled();
+  await expect(page.getByLabel("Progress link")).toHaveValue("");
+  await page.getByLabel("Your name").fill("Ada");
   await expect(page.getByLabel("Progress link")).toHaveValue(/set=.*#progress/);
   await page.goto((await page.getByLabel("Progress link").inputValue()).replace("#", "%23"));
   await press("Review as a teacher");
@@ -155,4 +163,28 @@ test("on a phone, the set follows the student to the hand-in, and Start again fo
   await press("Delete");
   await page.getByRole("link", { name: /^Start: / }).click();
   await expect(page.getByText("No moves")).toBeVisible();
+});
+
+test("with storage blocked, the page offers a file that is marked without the homework link", async ({
+  page,
+  server,
+}) => {
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+  await page.addInitScript(() =>
+    Object.defineProperty(window, "localStorage", {
+      get() {
+        throw new DOMException("blocked", "SecurityError");
+      },
+    }),
+  );
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`${server.origin}/challenges/raft-durability?set=raft-durability,trip`);
+  await press("The claim is true");
+  await expect(page.getByRole("alert").filter({ hasText: "cannot store your progress" })).toBeVisible();
+  const [download] = await Promise.all([page.waitForEvent("download"), press("Download progress file")]);
+
+  await page.goto(`${server.origin}/challenges/review`);
+  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), press("Add files")]);
+  await chooser.setFiles(await download.path());
+  await expect(page.locator("tbody tr")).toHaveText([/1 of 2/]);
 });

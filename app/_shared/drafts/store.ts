@@ -28,7 +28,7 @@ export function listDrafts<Value>(
 }
 
 /**
- * Returns the reference for the next save, or null if the browser refused. If another tab has saved the draft since
+ * Returns the reference for the next save, or null if the write is lost. If another tab has saved the draft since
  * `ref` was read, the value gets a new id, so both versions survive.
  *
  * Plain http has no Web Locks, so the check and the write are not atomic. Call this only in response to user input,

@@ -15,9 +15,6 @@ export function withSet(href: string, ids: readonly string[]): string {
 
 export const listHref = (ids: readonly string[]) => withSet(pageHref("challenges"), ids);
 
-/** Opens the list with its dialog for handing in. */
-export const handInHash = "#hand-in";
-
 export function itemHref({ kind, id }: CourseItem, ids: readonly string[]): string {
   return withSet(kind === "exercise" ? `${pageHref("merge")}?exercise=${id}` : challengeHref(id), ids);
 }
@@ -49,3 +46,6 @@ export function linkWarning(url: string): string | null {
     ? "This link uses an IP address, which may change or be unreachable from home."
     : null;
 }
+
+/** False for a laptop's or a tunnel's address, where a page or link may be gone tomorrow. */
+export const isLasting = (url: string) => linkWarning(url) === null;

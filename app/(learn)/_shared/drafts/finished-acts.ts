@@ -4,5 +4,6 @@ import { currentActId } from "@/lib/teaching/lesson/acts/replacements";
 /** The acts of the self-paced lectures that this browser has finished. */
 export const finishedActs = () => [...new Set(draftIds("act").map(currentActId))];
 
-/** Returns false if the browser refused to store it. */
-export const saveFinishedAct = (id: string) => writeItem(draftKey("act", id), {});
+export function saveFinishedAct(id: string): void {
+  writeItem(draftKey("act", id), {});
+}

@@ -11,9 +11,9 @@ export type Solution = z.infer<typeof solutionSchema>;
 /** Newest first. */
 export const mergeDrafts = () => listDrafts("merge", solutionSchema);
 
-/** Keeps the code that passed, because the student may go on editing the draft. False if the browser refused. */
-export function saveSolved(exercise: string, code: string | undefined): boolean {
-  return writeItem(draftKey("solved", exercise), { savedAt: Date.now(), code });
+/** Keeps the code that passed, because the student may go on editing the draft. */
+export function saveSolved(exercise: string, code: string | undefined): void {
+  writeItem(draftKey("solved", exercise), { savedAt: Date.now(), code });
 }
 
 export function solvedCode(exercise: string): string | undefined {

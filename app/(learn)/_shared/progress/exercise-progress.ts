@@ -21,18 +21,16 @@ export function readExercises(): Progress["exercises"] {
   return progress;
 }
 
-/** Adds imported code as further saved versions. Returns false if the browser refused any of it. */
-export function importExercises(imported: Progress["exercises"]): boolean {
+/** Adds imported code as further saved versions. */
+export function importExercises(imported: Progress["exercises"]): void {
   const drafts = mergeDrafts();
   const solvedIds = draftIds("solved");
-  const saves: boolean[] = [];
   for (const { id } of exercises) {
     const { versions = [], solved = false } = imported[id] ?? {};
     for (const code of versions.toReversed()) {
       const isKnown = drafts.some((draft) => draft.exercise === id && draft.code === code);
-      if (!isKnown) saves.push(saveDraft("merge", newDraftRef(), { exercise: id, code }) !== null);
+      if (!isKnown) saveDraft("merge", newDraftRef(), { exercise: id, code });
     }
-    if (solved && !solvedIds.includes(id)) saves.push(saveSolved(id, versions[0]));
+    if (solved && !solvedIds.includes(id)) saveSolved(id, versions[0]);
   }
-  return !saves.includes(false);
 }

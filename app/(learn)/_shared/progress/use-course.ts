@@ -26,6 +26,7 @@ export function useCourse(id: string) {
   const next = items[index + 1];
   return {
     listHref: listHref(ids),
+    isLastInSet: ids.at(-1) === id,
     placeInSet: ids.includes(id) ? `Homework, ${index + 1} of ${ids.length}` : null,
     next: next === undefined ? null : { title: next.title, href: itemHref(next, ids) },
   };

@@ -1,16 +1,16 @@
 import { useCallback, useSyncExternalStore } from "react";
+import { subscribeToProgress } from "@/app/_shared/drafts/storage";
 import type { ChallengeProgress, DesignProgress } from "@/lib/teaching/challenge/homework/progress";
 import type { Progress } from "@/lib/teaching/challenge/homework/submission";
-import { progressSnapshot, recordChallenge, recordDesign, subscribeToProgress } from "./store";
+import { currentProgress, recordChallenge, recordDesign } from "./store";
 
-const noProgress: Progress = { name: "", challenges: {}, designs: {}, exercises: {} };
-const beforeHydration = { progress: noProgress, hasSaveFailed: false };
+const beforeHydration: Progress = { name: "", challenges: {}, designs: {}, exercises: {} };
 const notStarted = {};
 
 /** This browser's progress through the course, including changes made in other tabs. */
 export function useProgress() {
-  const snapshot = useSyncExternalStore(subscribeToProgress, progressSnapshot, () => beforeHydration);
-  return { ...snapshot, isLoaded: snapshot !== beforeHydration };
+  const progress = useSyncExternalStore(subscribeToProgress, currentProgress, () => beforeHydration);
+  return { progress, isLoaded: progress !== beforeHydration };
 }
 
 export function useChallengeProgress(id: string) {

@@ -2,7 +2,7 @@ import { type DraftRef, newDraftRef } from "@/app/_shared/drafts/store";
 import { mergeDrafts, type Solution } from "@/app/(learn)/_shared/drafts/merge-work";
 import type { Exercise } from "@/lib/teaching/exercise/exercises";
 
-export type MergeDraft = DraftRef & Solution & { readonly hasSaveFailed?: boolean };
+export type MergeDraft = DraftRef & Solution;
 
 export const lastEditedExercise = () => mergeDrafts()[0]?.exercise;
 

@@ -45,9 +45,6 @@ export function ExerciseList({ at, progress, onGo }: ExerciseListProps) {
           />
         )}
       </details>
-      {progress.hasSaveFailed && (
-        <p role="alert">Your progress is not saved: this browser’s storage is full or blocked.</p>
-      )}
     </div>
   );
 }

@@ -1,7 +1,6 @@
 import { deleteDraft } from "@/app/_shared/drafts/store";
 import { Button } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
-import { Notice } from "@/app/_shared/ui/notice";
 import type { Exercise } from "@/lib/teaching/exercise/exercises";
 import { type MergeDraft, openDraft, versionsOf } from "./drafts";
 
@@ -11,16 +10,8 @@ type SavedVersionsProps = {
   readonly onOpen: (draft: MergeDraft) => void;
 };
 
-/** Whether the code is saved, and the other versions that this browser has for the exercise. */
+/** The versions of the exercise's code that this browser has. */
 export function SavedVersions({ exercise, draft, onOpen }: SavedVersionsProps) {
-  if (draft.hasSaveFailed)
-    return (
-      <div role="alert">
-        <Notice look="warn" title="Your code is not saved">
-          This browser’s storage is full or blocked. Use Copy link to keep it.
-        </Notice>
-      </div>
-    );
   const others = versionsOf(exercise).filter(({ id }) => id !== draft.id);
   if (draft.revision === null && others.length === 0) return null;
   function remove(): void {

@@ -4,13 +4,16 @@ import { type ReactNode, useEffect, useRef, useState } from "react";
 import { replaceQuery } from "@/app/_shared/drafts/address";
 import { saveDraft } from "@/app/_shared/drafts/store";
 import { ExerciseWorkspace } from "@/app/_shared/exercise/exercise-workspace";
-import { handInHash, idsInQuery, listHref, withSet } from "@/app/_shared/homework/links";
+import { idsInQuery, listHref, withSet } from "@/app/_shared/homework/links";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { CopyLink } from "@/app/_shared/ui/copy-link";
+import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { MessagePage } from "@/app/_shared/ui/message-page";
-import { pageAddress, pageHref } from "@/app/_shared/ui/page-links";
+import { isSingleFile, pageAddress, pageHref } from "@/app/_shared/ui/page-links";
 import { PagePlaceholder } from "@/app/_shared/ui/page-placeholder";
 import { trimLink } from "@/app/_shared/ui/trim-link";
+import { saveSolved } from "@/app/(learn)/_shared/drafts/merge-work";
+import { LazyKeepProgress } from "@/app/(learn)/_shared/progress/lazy-keep-progress";
 import { must } from "@/lib/kernel/assert";
 import { err, ok, type Result } from "@/lib/kernel/result";
 import { exercises } from "@/lib/teaching/exercise/exercises";
@@ -19,6 +22,10 @@ import { ExerciseList, SolvedMark } from "./exercise-list";
 import { linkOf, solutionInLink } from "./link";
 import { SavedVersions } from "./saved-versions";
 import { useProgress } from "./use-progress";
+
+const ShareProgress = lazyComponent(
+  async () => (await import("@/app/(learn)/_shared/progress/share-progress")).ShareProgress,
+);
 
 /** Entry point of the merge page. The page is static, so the exercise is read from the URL in the browser. */
 export function ExerciseEntry() {
@@ -55,7 +62,7 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
   const progress = useProgress();
   const [setIds] = useState(() => idsInQuery(pageAddress().search));
   const isHomework = setIds.length > 0;
-  // Code that could not be saved, or came from a link, must survive a visit to another exercise.
+  // Code that came from a link must survive a visit to another exercise.
   const visited = useRef(new Map<string, MergeDraft>());
   // The code editor reads its text only when it mounts.
   const [workspaceKey, setWorkspaceKey] = useState(0);
@@ -80,7 +87,7 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
   }
   function write(code: string): void {
     const saved = saveDraft("merge", latest.current, { exercise: exercise.id, code });
-    update({ ...latest.current, ...saved, code, hasSaveFailed: saved === null });
+    update({ ...latest.current, ...saved, code });
   }
   const corner = (
     <nav aria-label="Exercises" className="flex items-center gap-2 whitespace-nowrap">
@@ -109,19 +116,18 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
       exercise={exercise}
       code={draft.code}
       onCode={write}
-      onTried={({ wrong, code }) => wrong === 0 && progress.markSolved(exercise.id, code)}
+      onTried={({ wrong, code }) => wrong === 0 && saveSolved(exercise.id, code)}
       storage={
         <>
+          <LazyKeepProgress isItemDone={progress.isSolved(exercise.id)} />
           <SavedVersions exercise={exercise} draft={draft} onOpen={open} />
           {!isHomework && <ExerciseList at={at} progress={progress} onGo={goTo} />}
         </>
       }
       corner={corner}
       aside={
-        isHomework ? (
-          <a href={`${listHref(setIds)}${handInHash}`} className={buttonClass("quiet", "large")}>
-            Hand in
-          </a>
+        isHomework || isSingleFile ? (
+          <ShareProgress className={buttonClass("quiet", "large")} />
         ) : (
           <CopyLink link={() => linkOf(draft)} className={buttonClass("quiet", "large")} />
         )

@@ -10,6 +10,7 @@ export const maxNameChars = 80;
 export const maxSubmissionBytes = 512 * 1024;
 export const newerVersionMessage = "This progress was saved by a newer version of Faultline.";
 
+const ids = z.array(z.string().check(z.maxLength(64))).check(z.maxLength(200));
 const headerSchema = z.object({ format: z.literal(submissionFormat), version: z.int().check(z.positive()) });
 
 /** Unknown ids and fields are ignored, so adding a challenge needs no new version. */
@@ -20,13 +21,25 @@ const submissionSchema = z.extend(headerSchema, {
   challenges: z.record(z.string(), challengeProgressSchema),
   designs: z.record(z.string(), designProgressSchema),
   exercises: z.record(z.string(), exerciseProgressSchema),
+  /** The ids of the homework set that the student was working on. */
+  set: z.optional(ids),
   /** The finished acts of the self-paced lectures. A review ignores them. */
-  acts: z.optional(z.array(z.string().check(z.maxLength(64))).check(z.maxLength(200))),
+  acts: z.optional(ids),
 });
 
 /** A student's progress, as it travels in a link or a file. */
 export type Submission = z.infer<typeof submissionSchema>;
 export type Progress = Pick<Submission, "name" | "challenges" | "designs" | "exercises" | "acts">;
+
+export function submissionOf(progress: Progress, set: readonly string[], createdAt: string): Submission {
+  return {
+    format: submissionFormat,
+    version: submissionVersion,
+    createdAt,
+    ...(set.length > 0 && { set: [...set] }),
+    ...progress,
+  };
+}
 
 /** Control characters and direction overrides, which would garble the text around a name. */
 const unprintable = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;

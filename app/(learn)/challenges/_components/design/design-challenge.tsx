@@ -1,13 +1,14 @@
 "use client";
 import type { ReactNode } from "react";
 import { Notice } from "@/app/_shared/ui/notice";
-import { ShareProgress } from "@/app/(learn)/_shared/progress/share-progress";
+import { KeepProgress } from "@/app/(learn)/_shared/progress/keep-progress";
 import { useCourse } from "@/app/(learn)/_shared/progress/use-course";
 import { useDesignProgress } from "@/app/(learn)/_shared/progress/use-progress";
 import { must } from "@/lib/kernel/assert";
 import { briefs, findBrief } from "@/lib/teaching/challenge/design/briefs/all";
 import type { Brief } from "@/lib/teaching/challenge/design/schema";
 import { Board, Controls, headline, mainButton, plainButton } from "../play/board";
+import { NextSteps } from "../play/solved";
 import { DesignEditor, settingsId } from "./design-editor";
 import { DesignStage } from "./design-stage";
 import { Requirements } from "./requirements";
@@ -66,6 +67,7 @@ function Workspace({ brief }: { readonly brief: Brief }) {
       </Header>
       <DesignStage brief={brief} state={state} />
       <Controls actions={<Actions brief={brief} state={state} />}>
+        <KeepProgress isItemDone={state.verdict?.passed === true} />
         <DesignEditor brief={brief} state={state} />
       </Controls>
     </>
@@ -80,13 +82,8 @@ function showSettings(): void {
 }
 
 function Actions({ brief, state }: { readonly brief: Brief; readonly state: DesignState }) {
-  const { verdict, error, isRunning, hasRunFailed, hasSaveFailed } = state;
-  const { next, listHref } = useCourse(brief.id);
-  const problems = [
-    error,
-    hasRunFailed && "The simulation failed. Try again.",
-    hasSaveFailed && "This browser could not save your design. It will be lost when you leave this page.",
-  ].filter(Boolean);
+  const { verdict, error, isRunning, hasRunFailed } = state;
+  const problems = [error, hasRunFailed && "The simulation failed. Try again."].filter(Boolean);
   return (
     <>
       {problems.length > 0 && (
@@ -95,12 +92,7 @@ function Actions({ brief, state }: { readonly brief: Brief; readonly state: Desi
         </p>
       )}
       {verdict?.passed ? (
-        <>
-          <ShareProgress className={plainButton} />
-          <a href={next?.href ?? listHref} className={mainButton}>
-            {next === null ? "All challenges" : "Next challenge"}
-          </a>
-        </>
+        <NextSteps id={brief.id} />
       ) : verdict?.counterexample ? (
         <button type="button" className={mainButton} onClick={showSettings}>
           Change my design

@@ -11,7 +11,7 @@ export type DesignState = ReturnType<typeof useDesign>;
 /** The student's design and its latest results. Stored progress is read once, on mounting. */
 export function useDesign(brief: Brief) {
   const stored = useDesignProgress(brief.id);
-  const { progress, record, hasSaveFailed } = stored;
+  const { progress, record } = stored;
   const lastDesign = progress.draft ?? progress.passed;
   const [draft, setDraft] = useState(() => openDraft(brief, lastDesign));
   const design = designOf(draft);
@@ -37,7 +37,6 @@ export function useDesign(brief: Brief) {
     search,
     hasRunFailed: isCurrent && answer?.verdict === null,
     refutation,
-    hasSaveFailed,
     /** A design that passed earlier, unless it is the one being edited. */
     earlierPass: isSameJson(progress.passed, design) ? undefined : progress.passed,
     edit(next: Draft): void {

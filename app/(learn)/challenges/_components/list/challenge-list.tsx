@@ -3,7 +3,8 @@ import { itemHref, listHref } from "@/app/_shared/homework/links";
 import { buttonClass } from "@/app/_shared/ui/button";
 import { cx } from "@/app/_shared/ui/cx";
 import { Notice } from "@/app/_shared/ui/notice";
-import { samePageHref } from "@/app/_shared/ui/page-links";
+import { isSingleFile, samePageHref } from "@/app/_shared/ui/page-links";
+import { KeepProgress } from "@/app/(learn)/_shared/progress/keep-progress";
 import { useHomeworkSet } from "@/app/(learn)/_shared/progress/use-course";
 import { useProgress } from "@/app/(learn)/_shared/progress/use-progress";
 import { chaptersOf } from "@/lib/teaching/challenge/homework/course";
@@ -39,6 +40,9 @@ export function ChallengeList() {
             </Notice>
           </div>
         )}
+        <div className="mt-4 empty:hidden">
+          <KeepProgress />
+        </div>
         <div className="mt-4 flex flex-wrap items-center gap-x-5 gap-y-2">
           {next !== undefined && (
             <a
@@ -52,7 +56,7 @@ export function ChallengeList() {
             href={samePageHref("#your-progress")}
             className="py-2.5 text-base underline underline-offset-4 lg:not-focus:sr-only"
           >
-            Hand in or set homework
+            {isSingleFile ? "Hand in" : "Hand in or set homework"}
           </a>
         </div>
         {chaptersOf(items).map((chapter) => (

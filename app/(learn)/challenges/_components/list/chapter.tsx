@@ -1,8 +1,7 @@
-import { CircleCheck, CircleDashed, Eye, Wrench } from "lucide-react";
 import { itemHref } from "@/app/_shared/homework/links";
-import { cx } from "@/app/_shared/ui/cx";
+import { StatusBadge } from "@/app/(learn)/_shared/progress/status-badge";
 import type { CourseItem } from "@/lib/teaching/challenge/homework/course";
-import { countSolved, type Status, statusOf } from "@/lib/teaching/challenge/homework/status";
+import { countSolved, statusOf } from "@/lib/teaching/challenge/homework/status";
 import type { Progress } from "@/lib/teaching/challenge/homework/submission";
 
 type Props = {
@@ -38,26 +37,5 @@ export function Chapter({ title, items, progress, setIds }: Props) {
         ))}
       </ul>
     </>
-  );
-}
-
-const badges = {
-  started: { Icon: CircleDashed, label: "Started" },
-  retest: { Icon: CircleDashed, label: "Test it again" },
-  attackOnly: { Icon: Wrench, label: "Needs a fix" },
-  revealed: { Icon: Eye, label: "Solution revealed" },
-  solved: { Icon: CircleCheck, label: "Solved" },
-};
-
-function StatusBadge({ status }: { readonly status: Status }) {
-  if (status === "new") return null;
-  const { Icon, label } = badges[status];
-  return (
-    <span
-      className={cx("flex shrink-0 items-center gap-1.5", status === "solved" && "font-strong text-text")}
-    >
-      <Icon aria-hidden className="size-5" />
-      {label}
-    </span>
   );
 }

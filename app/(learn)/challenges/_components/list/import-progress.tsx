@@ -4,7 +4,7 @@ import { idsInQuery, withSet } from "@/app/_shared/homework/links";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { Modal } from "@/app/_shared/ui/modal";
-import { challengeHref } from "@/app/_shared/ui/page-links";
+import { challengeHref, isSingleFile } from "@/app/_shared/ui/page-links";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 import { importProgress } from "@/app/(learn)/_shared/progress/store";
 import { submissionsInFile } from "@/app/(learn)/_shared/progress/submission-file";
@@ -89,16 +89,10 @@ function ImportForm({ input }: { readonly input: string | File }) {
         <Button type="submit">Cancel</Button>
         {read?.ok && (
           <>
-            <Button onClick={() => void openReview(read.value)}>Review as a teacher</Button>
-            <Button
-              type="submit"
-              tone="main"
-              onClick={(event) => {
-                if (importProgress(read.value, course)) return;
-                event.preventDefault();
-                setRead(err("The progress could not be saved: this browser’s storage is full or blocked."));
-              }}
-            >
+            {!isSingleFile && (
+              <Button onClick={() => void openReview(read.value)}>Review as a teacher</Button>
+            )}
+            <Button type="submit" tone="main" onClick={() => importProgress(read.value, course)}>
               Add to my progress
             </Button>
           </>

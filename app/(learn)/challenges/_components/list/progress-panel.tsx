@@ -1,7 +1,7 @@
 import { withSet } from "@/app/_shared/homework/links";
 import { buttonClass } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
-import { challengeHref } from "@/app/_shared/ui/page-links";
+import { challengeHref, isSingleFile } from "@/app/_shared/ui/page-links";
 import { ShareProgress } from "@/app/(learn)/_shared/progress/share-progress";
 import { deleteProgress } from "@/app/(learn)/_shared/progress/store";
 import { useProgress } from "@/app/(learn)/_shared/progress/use-progress";
@@ -26,7 +26,7 @@ export function ProgressPanel({ solved, total, setIds }: Props) {
         Your progress is stored in this browser, and you need no account. Share it to hand in homework or to
         continue on another device.
         {(solved > 0 || acts) &&
-          " A browser may delete it without warning, as Safari does after a week without a visit, so keep a link or file."}
+          " A browser may delete it without warning, as Safari does after a week without a visit, so keep a copy."}
       </p>
       <div className="mt-4 flex flex-wrap gap-2">
         <ShareProgress className={buttonClass("main", "normal")} />
@@ -43,9 +43,17 @@ export function ProgressPanel({ solved, total, setIds }: Props) {
           }}
         />
       </div>
+      {!isSingleFile && <ForTeachers setIds={setIds} />}
+    </div>
+  );
+}
+
+function ForTeachers({ setIds }: Pick<Props, "setIds">) {
+  return (
+    <>
       <h2 className="mt-8 border-t border-line pt-7 font-strong text-title">For teachers</h2>
       <p className="mt-2 text-muted">
-        Choose some challenges and send your class the link. Paste the links that they send back to get a
+        Choose some challenges and send them to your class. Add the links or files that come back to get a
         table of results. This verifies the solutions, not who wrote them.
       </p>
       <div className="mt-4 flex flex-wrap gap-2">
@@ -54,6 +62,6 @@ export function ProgressPanel({ solved, total, setIds }: Props) {
           Homework review
         </a>
       </div>
-    </div>
+    </>
   );
 }

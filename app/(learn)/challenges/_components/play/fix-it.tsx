@@ -1,5 +1,7 @@
 import { useEffect, useMemo, useState } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
+import { KeepProgress } from "@/app/(learn)/_shared/progress/keep-progress";
+import { useCourse } from "@/app/(learn)/_shared/progress/use-course";
 import { type Attempt, moveAtMs, scenarioOf } from "@/lib/teaching/challenge/attempt";
 import type { Fix } from "@/lib/teaching/challenge/schema";
 import { shownFixes } from "@/lib/teaching/challenge/wording";
@@ -12,6 +14,7 @@ import {
   focusOnMount,
   headline,
   Intro,
+  mainButton,
   plainButton,
   subheading,
   textButton,
@@ -69,7 +72,8 @@ export function FixIt({
           startsWithReplay={state.fixes !== fixesAtMount}
         />
       )}
-      <Controls actions={<NextSteps game={game} isDone={isDone} />}>
+      <Controls actions={isDone ? <NextSteps id={challenge.id} /> : <FixPrompt id={challenge.id} />}>
+        <KeepProgress isItemDone={isDone} />
         {chosen === undefined && <p className="lg:hidden">{attack.verdict.detail}</p>}
         <h2 className={subheading}>
           {isDone && !isRevealed(game) && "Solved. "}
@@ -93,12 +97,37 @@ export function FixIt({
   );
 }
 
+const fixesId = "fixes";
+
+function showFixes(): void {
+  const fixes = document.getElementById(fixesId);
+  fixes?.focus({ preventScroll: true });
+  fixes?.scrollIntoView({ block: "center" });
+}
+
+/** An attack alone earns no mark, and a phone has the fixes below the screen. */
+function FixPrompt({ id }: { readonly id: string }) {
+  const { listHref, next } = useCourse(id);
+  return (
+    <>
+      <a href={next?.href ?? listHref} className={plainButton}>
+        Skip for now
+      </a>
+      <button type="button" className={mainButton} onClick={showFixes}>
+        Choose a fix
+      </button>
+    </>
+  );
+}
+
 function FixChoices({ game, chosen }: { readonly game: Game; readonly chosen: Fix | undefined }) {
   const { challenge, state } = game;
   return (
     <fieldset
+      id={fixesId}
       aria-label="Fixes"
-      className="flex grow flex-col gap-1.5 lg:*:max-h-13.5 lg:*:min-h-9 lg:*:grow"
+      tabIndex={-1}
+      className="rounded-2xl outline-offset-4 outline-accent focus:outline-2 flex grow flex-col gap-1.5 lg:*:max-h-13.5 lg:*:min-h-9 lg:*:grow"
     >
       {shownFixes(challenge).map((fix) => (
         <button

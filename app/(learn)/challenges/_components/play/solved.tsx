@@ -1,4 +1,5 @@
 import { WithTerms } from "@/app/_shared/glossary/term";
+import { KeepProgress } from "@/app/(learn)/_shared/progress/keep-progress";
 import { ShareProgress } from "@/app/(learn)/_shared/progress/share-progress";
 import { useCourse } from "@/app/(learn)/_shared/progress/use-course";
 import { Board, Controls, focusOnMount, headline, Intro, mainButton, plainButton, textButton } from "./board";
@@ -7,20 +8,16 @@ import type { Game } from "./use-game";
 
 export const isRevealed = ({ state, progress }: Game) => state.isRevealed || progress.revealed === true;
 
-/** The ways on from an answered challenge. Moving on is the main action only when nothing is left to do here. */
-export function NextSteps({ game, isDone }: { readonly game: Game; readonly isDone: boolean }) {
-  const { listHref, next } = useCourse(game.challenge.id);
+/** The ways on from a finished challenge or brief. After the last item of a set, the main one is to hand in. */
+export function NextSteps({ id }: { readonly id: string }) {
+  const { listHref, next, isLastInSet } = useCourse(id);
   return (
     <>
-      {game.hasSaveFailed && (
-        <p role="alert" className="w-full text-note">
-          This browser could not save your progress. Copy it before you leave the page.
-        </p>
-      )}
-      <ShareProgress className={plainButton} />
-      <a href={next?.href ?? listHref} className={isDone ? mainButton : `${plainButton} grow`}>
-        {next === null ? "All challenges" : "Next challenge"}
+      {!isLastInSet && <ShareProgress className={plainButton} />}
+      <a href={next?.href ?? listHref} className={isLastInSet ? plainButton : mainButton}>
+        {next !== null ? "Next challenge" : isLastInSet ? "Back to the homework" : "All challenges"}
       </a>
+      {isLastInSet && <ShareProgress className={mainButton} />}
     </>
   );
 }
@@ -40,7 +37,8 @@ export function ClaimHolds({ game }: { readonly game: Game }) {
         </p>
       </Intro>
       <Stage {...game.playback} />
-      <Controls actions={<NextSteps game={game} isDone />}>
+      <Controls actions={<NextSteps id={challenge.id} />}>
+        <KeepProgress isItemDone />
         <p>{game.playback.simulation?.holdsReply}</p>
         <button type="button" className={textButton} onClick={game.restart}>
           Try another attack

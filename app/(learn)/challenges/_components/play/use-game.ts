@@ -10,7 +10,7 @@ export type Game = ReturnType<typeof useGame>;
 
 /** One student's play of a challenge: the attack, its playback, and the actions that change it and record progress. */
 export function useGame(challenge: Challenge) {
-  const { progress, record, hasSaveFailed } = useChallengeProgress(challenge.id);
+  const { progress, record } = useChallengeProgress(challenge.id);
   const [loaded] = useState(() => loadPlayState(challenge.id, progress));
   const [state, setState] = useState(loaded);
   useEffect(() => savePlayState(challenge.id, state), [challenge, state]);
@@ -39,7 +39,6 @@ export function useGame(challenge: Challenge) {
     challenge,
     state,
     progress,
-    hasSaveFailed,
     error,
     hasPlayed: state !== loaded,
     simulate,

@@ -1,6 +1,7 @@
 /** Which columns of a sheet identify the student. The page suggests them, and the teacher decides. */
 
 import type { Received, Sender } from "@/app/(learn)/_shared/progress/submission-link";
+import { type CourseItem, itemsWithIds } from "@/lib/teaching/challenge/homework/course";
 import type { Table } from "./table";
 
 /** Column indexes, or -1 for none. */
@@ -37,6 +38,11 @@ export const normalised = (text: string) => text.normalize("NFKC").toLowerCase()
 export const plainId = (text: string) => text.trim().replace(/^(\d+)[.,]00?$/, "$1");
 export const givenNameTitle = /\b(first|given|fore|vor)[ _-]?name|^(prénom|nombre)/i;
 export const familyNameTitle = /\b(last|family|sur|nach)[ _-]?name|^(nom\b|apellido)/i;
+
+/** The known items of the set that a hand-in names. Older links name it only in their address, and older files not at all. */
+export function setOf({ submission, set = [] }: Pick<Received, "submission" | "set">): readonly CourseItem[] {
+  return itemsWithIds((submission.ok ? submission.value.set : undefined) ?? set);
+}
 
 export function senderOf({ original, sender }: HandIn, chosen: Identities): Sender | undefined {
   if (original === undefined) return sender;

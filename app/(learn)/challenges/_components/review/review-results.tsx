@@ -14,7 +14,7 @@ import { useMarks } from "./use-marks";
 
 type Props = {
   readonly received: readonly HandIn[];
-  /** The ids of the homework set in this page's address. Without one, the links' own set is used. */
+  /** The ids of the homework set in this page's address. Without one, the hand-ins' own set is used. */
   readonly pageSet: readonly string[];
 };
 

@@ -3,7 +3,7 @@ import { csvTable } from "@/lib/kernel/csv";
 import { abridge, listOf } from "@/lib/protocol/format";
 import { type Answer, answerTo, type Mark, outcomeLabels } from "@/lib/teaching/challenge/homework/answer";
 import type { CourseItem } from "@/lib/teaching/challenge/homework/course";
-import { type HandIn, type Identities, normalised, senderOf } from "./identity";
+import { type HandIn, type Identities, normalised, senderOf, setOf } from "./identity";
 
 /** Equal answers have equal keys, and are replayed only once. */
 type KeyedAnswer = readonly [key: string, answer: Answer];
@@ -60,7 +60,10 @@ export function rowsOf(
       sharers.map((other) => other.sender?.name || other.label || other.source),
       maxNamed,
     );
+    const set = setOf(own);
+    const isSameSet = set.length === items.length && set.every((item) => items.includes(item));
     const notes = [
+      set.length > 0 && !isSameSet && `Made for a different set: ${listOf(set.map(({ title }) => title))}.`,
       alike.length > 1 && `One of ${alike.length} hand-ins with this ${shared}.`,
       sharers.length > 0 &&
         `Sent the same link as ${listOf(more > 0 ? [...shown, `${more} others`] : shown)}.`,

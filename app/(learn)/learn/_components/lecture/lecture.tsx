@@ -6,6 +6,7 @@ import { buttonClass } from "@/app/_shared/ui/button";
 import { lectureHref, pageHref } from "@/app/_shared/ui/page-links";
 import { trimLink } from "@/app/_shared/ui/trim-link";
 import { finishedActs, saveFinishedAct } from "@/app/(learn)/_shared/drafts/finished-acts";
+import { LazyKeepProgress } from "@/app/(learn)/_shared/progress/lazy-keep-progress";
 import { citedActsOf } from "@/lib/protocol/lab/summary";
 import { currentActId } from "@/lib/teaching/lesson/acts/replacements";
 import { ActPlayer } from "./act-player";
@@ -35,11 +36,10 @@ export function SelfPacedLecture(content: LectureContent) {
     () => "",
   );
   const [finished, setFinished] = useState<readonly string[]>([]);
-  const [isStored, setStored] = useState(true);
   useEffect(() => watchStorage(() => setFinished(finishedActs())), []);
   const act = lecture.acts.find(({ id }) => id === place);
   function finish(): void {
-    setStored(saveFinishedAct(place));
+    saveFinishedAct(place);
     setFinished([...finished, place]);
   }
   return (
@@ -55,9 +55,7 @@ export function SelfPacedLecture(content: LectureContent) {
         ) : (
           <Opening lecture={lecture} finished={finished} />
         )}
-        {!isStored && (
-          <p role="alert">Your progress could not be saved: this browser’s storage is full or blocked.</p>
-        )}
+        {finished.length > 0 && <LazyKeepProgress />}
       </main>
       <Contents {...content} place={place} finished={finished} />
     </div>

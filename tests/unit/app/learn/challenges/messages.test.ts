@@ -1,16 +1,19 @@
 import { expect, test } from "vitest";
 import { readHandIns } from "@/app/(learn)/challenges/_components/review/hand-ins";
 import { nameOf, reviewCsv, rowsOf } from "@/app/(learn)/challenges/_components/review/rows";
-import { linkWith } from "../../../../support/submissions";
+import { setsIn } from "@/app/(learn)/challenges/_components/review/set-choice";
+import { itemsWithIds } from "@/lib/teaching/challenge/homework/course";
+import { linkWith, submissionWith } from "../../../../support/submissions";
 
 /** The link of the nth student, for a set of two items. It is told from the others by its year. */
 async function linkOf(n: number, name = "", set = "split-brain,trip"): Promise<string> {
   const link = await linkWith({ name, createdAt: `202${n}-12-01T10:00:00.000Z` });
   return link.replace("#", `?set=${set}#`);
 }
+const items = itemsWithIds(["split-brain", "trip"]);
 const links = await Promise.all([1, 2, 3, 4].map((n) => linkOf(n)));
 const [a = "", b = "", c = "", d = ""] = links;
-const rowsIn = async (text: string) => rowsOf(await readHandIns(text, [], 100), []);
+const rowsIn = async (text: string) => rowsOf(await readHandIns(text, [], 100), items);
 
 /** Each row's name, or "?" for none. Fails unless the rows are the links from the first on, each once. */
 async function namesIn(text: string): Promise<string> {
@@ -160,4 +163,24 @@ test.each([
   ["a sheet", `Name,Link\nAna,"${a}"`],
 ])("the homework set is read from %s", async (_, text) => {
   expect(await readHandIns(text, [], 10)).toMatchObject([{ set: ["split-brain", "trip"] }]);
+});
+
+test("files name their set, and a hand-in for another set is flagged", async () => {
+  const sets = [{ set: ["trip", "split-brain"] }, { set: ["split-brain", "trip"] }, { set: ["trip"] }, {}];
+  const files = sets.map(
+    (set, n) => new File([JSON.stringify(submissionWith({ name: `Student ${n}`, ...set }))], "progress.json"),
+  );
+  const received = await readHandIns("", files, 10);
+  expect(setsIn(received)).toMatchObject([{ ids: ["split-brain", "trip"], count: 2 }, { ids: ["trip"] }]);
+  expect(rowsOf(received, items).map(({ note }) => note)).toEqual([
+    "",
+    "",
+    "Made for a different set: Grow-only set (G-Set).",
+    "",
+  ]);
+});
+
+test("the set inside a link wins over an edited address", async () => {
+  const link = (await linkWith({ set: ["split-brain", "trip"] })).replace("#", "?set=trip#");
+  expect(setsIn(await readHandIns(link, [], 10))).toMatchObject([{ ids: ["split-brain", "trip"] }]);
 });

@@ -1,16 +1,17 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { draftKey, writeItem } from "@/app/_shared/drafts/storage";
+import { draftKey, hasUnsavedProgress, writeItem } from "@/app/_shared/drafts/storage";
 import { newDraftRef, saveDraft } from "@/app/_shared/drafts/store";
 import { saveFinishedAct } from "@/app/(learn)/_shared/drafts/finished-acts";
 import { mergeDrafts, saveSolved } from "@/app/(learn)/_shared/drafts/merge-work";
 import {
+  currentProgress,
   deleteProgress,
   importProgress,
-  progressSnapshot,
   recordChallenge,
   recordDesign,
   recordName,
 } from "@/app/(learn)/_shared/progress/store";
+import { must } from "@/lib/kernel/assert";
 import { course } from "@/lib/teaching/challenge/homework/course";
 import { submissionWith } from "../../../../support/submissions";
 import { memoryStorage } from "../../shared/drafts/memory-storage";
@@ -21,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.unstubAllGlobals());
 
-const stored = () => progressSnapshot().progress;
+const stored = currentProgress;
 
 test("a write keeps what another tab has stored since", () => {
   expect(stored().challenges).toEqual({});
@@ -74,7 +75,8 @@ test("importing, even twice, adds to local work and replaces none of it", () => 
     designs: { payments: { draft: theirs, passed: theirs } },
     exercises: { trip: { versions: ["theirs"], solved: true } },
   });
-  expect([importProgress(imported, course), importProgress(imported, course)]).toEqual([true, true]);
+  importProgress(imported, course);
+  importProgress(imported, course);
   expect(stored()).toEqual({
     name: "Ada",
     challenges: { oversell: { moves: ["a", "b"], fix: "bounded" }, "split-brain": { revealed: true } },
@@ -84,11 +86,47 @@ test("importing, even twice, adds to local work and replaces none of it", () => 
   expect(mergeDrafts()).toHaveLength(2);
 });
 
-test("progress can still be shared when storage is blocked", () => {
-  vi.stubGlobal("localStorage", undefined);
+function fillStorage(): void {
+  Object.getPrototypeOf(localStorage).setItem = () => {
+    throw new DOMException("full", "QuotaExceededError");
+  };
+}
+
+test.each([
+  ["blocked", () => vi.stubGlobal("localStorage", undefined)],
+  ["full", fillStorage],
+])("every kind of progress stays in memory when storage is %s", (_, refuse) => {
+  recordName("Old");
+  refuse();
+  recordName("Ada");
   recordChallenge("oversell", { moves: ["a"] });
-  expect(progressSnapshot()).toMatchObject({
-    hasSaveFailed: true,
-    progress: { challenges: { oversell: { moves: ["a"] } } },
+  recordDesign("payments", { draft: { sites: ["lima"], cluster: {} } });
+  const draft = must(saveDraft("merge", newDraftRef(), { exercise: "trip", code: "first" }), "a draft");
+  saveDraft("merge", draft, { exercise: "trip", code: "second" });
+  saveSolved("trip", "passing");
+  saveFinishedAct("one-server");
+  expect(stored()).toEqual({
+    name: "Ada",
+    challenges: { oversell: { moves: ["a"] } },
+    designs: { payments: { draft: { sites: ["lima"], cluster: {} } } },
+    exercises: { trip: { versions: ["passing", "second"], solved: true, remedy: false } },
+    acts: ["one-server"],
   });
+  expect(hasUnsavedProgress()).toBe(true);
+  deleteProgress();
+  expect(stored()).toEqual({ name: "", challenges: {}, designs: {}, exercises: {} });
+  expect(hasUnsavedProgress()).toBe(false);
+});
+
+test("a refused lesson is reported as lost, because no progress file holds it", () => {
+  fillStorage();
+  expect(saveDraft("lesson", newDraftRef(), {})).toBeNull();
+  expect(hasUnsavedProgress()).toBe(false);
+});
+
+test("progress that was read already follows a solved exercise and a finished act", () => {
+  expect(stored().exercises).toEqual({});
+  saveSolved("trip", "passing");
+  saveFinishedAct("one-server");
+  expect(stored()).toMatchObject({ exercises: { trip: { solved: true } }, acts: ["one-server"] });
 });
