@@ -1,4 +1,5 @@
 import { expect, test } from "@playwright/test";
+import { exercises } from "../../lib/teaching/exercise/exercises";
 import { type LabServer, startLabServer } from "./lab-server";
 
 let server: LabServer;
@@ -68,11 +69,22 @@ test("a looping or faulty function shows an error and leaves the page usable", a
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
 });
 
+test("a paste that is too long is refused with a message", async ({ page }) => {
+  await page.goto(`${server.origin}/merge?exercise=cart`);
+  await page.getByRole("textbox", { name: "Your function" }).click();
+  await page.keyboard.insertText("x".repeat(4001));
+  const refusal = page.getByText("at most 4,000 characters");
+  await expect(refusal).toBeVisible();
+  await page.keyboard.insertText(" ");
+  await expect(refusal).toBeHidden();
+});
+
 test("on a phone the exercise is multiple choice, and a link restores the answer", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`${server.origin}/merge`);
   const example = page.getByRole("figure", { name: "One merge" });
   await expect(example).toContainText("is not on the list");
+  await expect(page.getByText(exercises[0]?.task ?? "no task")).toBeVisible();
   const choice = page.getByRole("radio", { name: /Everything from both/ });
   await choice.check();
   await expect(example).not.toContainText("is not on the list");

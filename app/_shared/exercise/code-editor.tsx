@@ -7,7 +7,7 @@ import { setDiagnostics } from "@codemirror/lint";
 import { EditorState } from "@codemirror/state";
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
-import { useEffect, useRef } from "react";
+import { useEffect, useRef, useState } from "react";
 import type { MergeFunctionError } from "@/lib/cluster/merge/rules/merge-function";
 import { limits } from "@/lib/protocol/limits";
 
@@ -40,6 +40,7 @@ type CodeEditorProps = {
 export function CodeEditor({ code, onChange, onRunTests, fault }: CodeEditorProps) {
   const container = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView | null>(null);
+  const [isTooLong, setTooLong] = useState(false);
   const handlers = useRef({ onChange, onRunTests });
   handlers.current = { onChange, onRunTests };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the editor owns the text; `code` is its initial value.
@@ -67,7 +68,11 @@ export function CodeEditor({ code, onChange, onRunTests, fault }: CodeEditorProp
           EditorView.lineWrapping,
           EditorView.cspNonce.of(nonce instanceof HTMLElement ? nonce.nonce : ""),
           EditorView.contentAttributes.of({ "aria-label": "Your function" }),
-          EditorState.changeFilter.of(({ newDoc }) => newDoc.length <= limits.codeChars),
+          EditorState.changeFilter.of(({ docChanged, newDoc }) => {
+            const fits = newDoc.length <= limits.codeChars;
+            if (docChanged) setTooLong(!fits);
+            return fits;
+          }),
           EditorView.updateListener.of((update) => {
             if (update.docChanged) handlers.current.onChange(update.state.doc.toString());
           }),
@@ -93,10 +98,18 @@ export function CodeEditor({ code, onChange, onRunTests, fault }: CodeEditorProp
     view.dispatch(setDiagnostics(view.state, marks as Parameters<typeof setDiagnostics>[1]));
   }, [fault]);
   return (
-    <div
-      ref={container}
-      translate="no"
-      className="absolute inset-0 rounded-[1.25rem] bg-surface ring-1 ring-line ring-inset"
-    />
+    <>
+      <div
+        ref={container}
+        translate="no"
+        className="absolute inset-0 rounded-[1.25rem] bg-surface ring-1 ring-line ring-inset"
+      />
+      {isTooLong && (
+        <p role="alert" className="absolute inset-x-3 bottom-3 rounded-xl bg-text px-4 py-2 text-canvas">
+          That text was not added. A function can have at most {limits.codeChars.toLocaleString("en")}{" "}
+          characters.
+        </p>
+      )}
+    </>
   );
 }

@@ -26,6 +26,12 @@ const debounceMs = 80;
 /** Each exercise's initial example, precomputed with its starter code. */
 const initialExamples = firstExamples as unknown as Readonly<Record<string, DisplayedExample>>;
 
+/** The precomputed outcome is the starter's, so other code has none until it has run. */
+function firstExampleOf({ id, start }: Exercise, code: string): DisplayedExample {
+  const { story, played } = must(initialExamples[id], "the exercise's initial example");
+  return { story, played: code === start ? played : { ...played, merges: [], lines: [], wrong: null } };
+}
+
 type ExerciseWorkspaceProps = {
   readonly exercise: Exercise;
   readonly code: string;
@@ -54,15 +60,12 @@ export function ExerciseWorkspace({
   onTried,
 }: ExerciseWorkspaceProps) {
   const isWide = useWide();
-  const judging = useJudging(
-    exercise.id,
-    must(initialExamples[exercise.id], "the exercise's initial example"),
-  );
+  const judging = useJudging(exercise.id, firstExampleOf(exercise, code));
   const { testResults, shown, isPlaying, seed, replay, open, runSuite, clearResults } = judging;
   const [tried, setTried] = useState<ReadonlySet<string>>(new Set());
   const [isFixApplied, setFixApplied] = useState(false);
   const [merge, setMerge] = useState(0);
-  const played = useRef(exercise.start);
+  const played = useRef(code === exercise.start ? code : null);
   useEffect(() => {
     // The displayed example was already run with this code.
     if (played.current === code) return;
@@ -120,8 +123,7 @@ export function ExerciseWorkspace({
         <div className="min-w-0 flex-1">
           <h1 className="text-headline font-strong text-balance">{exercise.title}</h1>
           <p className="mt-2 max-w-5xl text-words text-muted">
-            <b className="font-strong text-text">{exercise.concept}.</b>{" "}
-            <span className="max-lg:hidden">{exercise.task}</span>
+            <b className="font-strong text-text">{exercise.concept}.</b> {exercise.task}
           </p>
         </div>
         <div className="flex items-center gap-2 text-words text-muted max-lg:w-full">
