@@ -98,6 +98,7 @@ test.each([
   ["tombstnoe", "glossary#tombstone"],
   ["class report", "results#report"],
   ["moderation", "teaching#moderation"],
+  ["hand in", "challenges#your-progress"],
   ["R + W > N", "glossary#quorum-overlap"],
   ["students can’t join", "teaching#teachers"],
   ["page won't load", "joining#students"],

@@ -46,6 +46,8 @@ test("search works from a link and by keyboard, and fits a phone", async ({ serv
   await page.keyboard.press("Enter");
   await expect(page.locator("#report")).toBeInViewport();
   await expect(page.locator("img[src$='report.webp']")).toHaveJSProperty("naturalWidth", 1280);
+  await page.goBack();
+  await expect(field).toHaveValue("class report");
 });
 
 test("a search that could not load says so, and Enter tries again", async ({ server, page }) => {

@@ -22,6 +22,9 @@ export function attachSearch(): void {
   }
 
   form.oninput = update;
+  // Back then returns to these results.
+  list.onclick = () =>
+    history.replaceState(null, "", `?${new URLSearchParams({ q: input.value })}${location.hash}`);
   form.onkeydown = (event) => {
     if (event.isComposing || !["ArrowDown", "ArrowUp", "Escape"].includes(event.key)) return;
     event.preventDefault();

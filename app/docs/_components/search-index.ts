@@ -10,6 +10,8 @@ export type Search = (query: string) => { readonly hits: readonly Hit[]; readonl
 
 const maxHits = 12;
 const stopWords = new Set("a an and are can do does how i in is my of the to what why".split(" "));
+/** The index has no stop words, so only the exact phrase tells "hand in" from "by hand". */
+const phraseBoost = 20;
 
 /** The reference and the systems' pages mention nearly every word, and would crowd out the guides. */
 function weightOf(topic: string): number {
@@ -56,8 +58,9 @@ export function createSearch(sections: readonly Section[]): Search {
   index.addAll(
     sections.map((section, id) => ({ ...section, id, alias: section.anchor.replace(/^section-.*/, "") })),
   );
-  const prose = sections.map(({ heading, text }) => wordsOf(`${heading} ${text}`).join(" ")).join(" . ");
-  const find = (words: readonly string[], allowsTypos = false) =>
+  const texts = sections.map(({ heading, text }) => ` ${wordsOf(`${heading} ${text}`).join(" ")} `);
+  const prose = texts.join(".");
+  const find = (words: readonly string[], allowsTypos = false, phrase: string | null = null) =>
     index.search(words.join(" "), {
       processTerm: stem,
       prefix: (term) => term.length > 2 || words.length === 1,
@@ -67,13 +70,15 @@ export function createSearch(sections: readonly Section[]): Search {
       // Only what was typed may be completed: the stem of "cats" must not find "catch".
       boostDocument: (id: number, term) =>
         words.some((word) => term.startsWith(word) || term === stem(word) || (allowsTypos && word.length > 4))
-          ? weightOf(sectionAt(id).topic)
+          ? weightOf(sectionAt(id).topic) * (phrase && texts[id]?.includes(phrase) ? phraseBoost : 1)
           : 0,
     });
   return (query) => {
-    const words = respell(wordsOf(query), prose).filter((word) => !stopWords.has(word));
+    const typed = respell(wordsOf(query), prose);
+    const words = typed.filter((word) => !stopWords.has(word));
+    const phrase = words.length < typed.length ? ` ${typed.join(" ")} ` : null;
     const missing = words.filter((word) => find([word]).length === 0);
-    const hits = find(words, missing.length === words.length)
+    const hits = find(words, missing.length === words.length, phrase)
       .slice(0, maxHits)
       .map(({ id, terms }) => ({ ...sectionAt(id), excerpt: excerptOf(sectionAt(id).text, terms) }));
     if (hits.length === 0) return { hits, status: `No results for “${query}”. Try other words.` };
