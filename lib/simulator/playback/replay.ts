@@ -42,7 +42,7 @@ const savedRunSchema = z.object({
 /** Parses a trace, scenario, report or Jepsen history. Errors are user-facing messages. */
 export function openFile(text: string): Result<OpenedFile, string> {
   const document = readDocument(text);
-  if (!document.ok) return err(`This file cannot be read: ${document.error.slice(0, 300)}.`);
+  if (!document.ok) return refuse(text, document.error);
   const trace = traceIn(document.value);
   if (trace !== null) return openTrace(trace, truncatedLineOf(document.value));
   if (document.value.is === "value") {
@@ -56,8 +56,7 @@ export function openFile(text: string): Result<OpenedFile, string> {
     if (run !== null) return ok({ is: "scenario", scenario: run });
   }
   const histories = historiesIn(document.value);
-  if (!histories.ok)
-    return err(`This is not a trace, report, scenario or Jepsen history: ${histories.error.slice(0, 300)}.`);
+  if (!histories.ok) return refuse(text, histories.error);
   const { subjects, truncatedLine } = histories.value;
   const lines = subjects.slice(0, maxHistories).flatMap(({ history, ops, checkers }) =>
     checkers.map((runCheck) => {
@@ -69,6 +68,25 @@ export function openFile(text: string): Result<OpenedFile, string> {
     }),
   );
   return ok({ is: "history", lines, truncatedLine });
+}
+
+const wanted = "Choose a trace, a report, a scenario or a Jepsen history.";
+/** In order. Null is a file of the right kind, whose author needs the parser's own message. */
+const fileKinds: readonly (readonly [RegExp, string | null])[] = [
+  [/^\s*</, "a web page, which opens by itself in a browser"],
+  [/"faultline-progress"/, "a progress file, which opens in Challenges"],
+  [/^(?:acts| {2}"acts"):/m, "a lesson, which opens in Lessons"],
+  [/^ *(?:[[{(]|sites:|durationMs:)|:invoke/m, null],
+  [/^[^\n,;\t]*(?:\t|[,;]\S)/, "a table"],
+];
+
+function refuse(text: string, problem: string): Result<never, string> {
+  const [, kind = "ordinary text"] = fileKinds.find(([pattern]) => pattern.test(text)) ?? [];
+  return err(
+    kind === null
+      ? `This file cannot be read: ${problem.slice(0, 300)}. ${wanted}`
+      : `This looks like ${kind}. ${wanted}`,
+  );
 }
 
 /**

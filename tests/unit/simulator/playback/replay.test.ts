@@ -72,7 +72,20 @@ test("opening a file detects a scenario, checks a Jepsen history or reports the 
   });
   const broken = exporters.trace(run.recording()).split("\n").with(3, '{"site":').join("\n");
   expect(openFile(broken)).toMatchObject({ ok: false, error: expect.stringContaining("line 4: expected") });
-  expect(openFile("Dear diary")).toMatchObject({ ok: false, error: expect.stringContaining("not a trace") });
+  for (const draft of ["sites: [lagos\ndurationMs: 5", '{ "name": "Two cities", }'])
+    expect(openFile(draft)).toMatchObject({ error: expect.stringMatching(/line \d: expected/) });
+});
+
+test.each([
+  ["Dear diary", "ordinary text"],
+  ["Notes\non replication\nTo do: revise", "ordinary text"],
+  ["Name,Mark\nAna,2\nBo: late,1", "a table"],
+  ["<!doctype html>\n<style>\np { margin: 0 }\n</style>", "a web page"],
+  ["name: Mine\nacts:\n  - title: One", "a lesson"],
+  [readFileSync("tests/contract/progress/version-1-acts.json", "utf8"), "a progress file"],
+])("wrong file %# is named, and so are the files that are wanted", (text, kind) => {
+  const error = expect.stringMatching(`^This looks like ${kind}.*Choose a trace`);
+  expect(openFile(text)).toEqual({ ok: false, error });
 });
 
 test("a report reopens its scenario if the history matches, and is otherwise checked as a history", () => {
