@@ -1,4 +1,6 @@
 import { expect } from "@playwright/test";
+import { draftKey } from "../../app/_shared/drafts/storage";
+import { readerLectures } from "../../lib/teaching/lesson/reading";
 import { test } from "./fixtures";
 
 test("/learn opens a linked situation, scrubs both halves and opens one in the sandbox", async ({
@@ -26,4 +28,22 @@ test("/learn opens a linked situation, scrubs both halves and opens one in the s
     .click();
   await expect(page.getByRole("button", { name: /^1 .* at 0:00: why/ })).toBeVisible();
   await expect(page.getByText("another version")).toBeHidden();
+});
+
+test("/learn ticks a lecture once its required acts are finished", async ({ server, page }) => {
+  const required = readerLectures[0]?.acts.filter(({ optional }) => !optional) ?? [];
+  const [last = "", ...others] = required.map(({ id }) => draftKey("act", id));
+  const finish = (keys: readonly string[]) =>
+    page.evaluate((all) => {
+      for (const key of all) localStorage.setItem(key, "{}");
+    }, keys);
+  const ticked = page.getByRole("link", { name: /^Finished:/ });
+  await page.goto(`${server.origin}/learn`);
+  await finish(others);
+  await page.reload();
+  await expect(page.getByRole("slider")).toHaveValue("8000");
+  await expect(ticked).toHaveCount(0);
+  await finish([last]);
+  await page.reload();
+  await expect(ticked).toHaveAttribute("href", /lecture-1/);
 });

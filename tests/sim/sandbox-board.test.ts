@@ -16,6 +16,7 @@ test("a crashed site keeps what it held when it crashed, wherever the clock is m
     sandbox.perform({ do: "go", atMs });
     expect(sandbox.state().snapshot.sites[0]).toMatchObject({
       presence: "crashed",
+      cannotWrite: "This site is down.",
       holding: { key: "votes", value: plain.site("frankfurt")?.keys.votes?.value },
     });
   }

@@ -54,7 +54,7 @@ export function SiteInspector({
       {pod.view.cluster.capacity === undefined && <LoadButton client={client} />}
       {site.cannotWrite !== null && <p>{site.cannotWrite}</p>}
       {keys.length === 0 ? (
-        <p className="text-muted">{inside === null ? "This site is down." : "No data yet."}</p>
+        inside !== null && <p className="text-muted">No data yet.</p>
       ) : (
         <dl className="border-t border-line">
           {keys.map(([key, { value }]) => (

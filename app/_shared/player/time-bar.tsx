@@ -149,6 +149,7 @@ function Strip({
   const width = useDrawnWidth(frame);
   const endMs = Math.max(lengthMs, state.headMs);
   const x = (ms: number) => (ms / endMs) * width;
+  const losses = mergedLosses(state, x, width);
   return (
     <div ref={frame} className="relative h-30">
       <AvailabilityStrip
@@ -161,7 +162,7 @@ function Strip({
         className="absolute inset-0 size-full overflow-visible"
       >
         <path d={`M0 90H${width}`} className="stroke-line" strokeWidth="1.5" />
-        <Marks state={state} x={x} nameOf={nameOf} />
+        <Marks state={state} losses={losses} x={x} width={width} nameOf={nameOf} />
         <path d={`M${x(state.atMs)} 26V92`} className="stroke-text" strokeWidth="4" />
         <circle cx={x(state.atMs)} cy="96" r="10" className="fill-text" />
       </svg>
@@ -181,13 +182,13 @@ function Strip({
         }}
       />
       {onWhy !== null &&
-        mergedLosses(state, x).map(({ atMs, lost }) => (
+        losses.map(({ atMs, lost, isFlipped }) => (
           <button
             key={atMs}
             type="button"
             aria-label={`${lost} ${lossWordsOf(state.snapshot).fate} at ${clockTime(atMs)}: why?`}
             className="absolute top-[6.1rem] h-8 w-20 cursor-pointer rounded-lg"
-            style={{ left: `${(x(atMs) - 12) / 16}rem` }}
+            style={{ left: `${(x(atMs) - (isFlipped ? 68 : 12)) / 16}rem` }}
             onClick={() => onWhy(atMs)}
           />
         ))}
@@ -197,38 +198,46 @@ function Strip({
 
 function Marks({
   state,
+  losses,
   x,
+  width,
   nameOf,
 }: {
   readonly state: TimeState;
+  readonly losses: ReturnType<typeof mergedLosses>;
   readonly x: (ms: number) => number;
+  readonly width: number;
   readonly nameOf: (site: string) => string;
 }) {
   const actionMarks = state.actions.flatMap((action) => {
     const label = labelOnTimeline(action, nameOf);
-    return label === null || action.atMs > state.headMs ? [] : { atMs: action.atMs, label };
+    if (label === null || action.atMs > state.headMs) return [];
+    const left = Math.min(x(action.atMs) - 3, width - labelWidthOf(label));
+    return { atMs: action.atMs, label, left, right: left + labelWidthOf(label) };
   });
-  const lost = mergedLosses(state, x).map(({ atMs, lost: count }, i) => ({
-    atMs,
-    label: i > 0 ? `${count} more` : `${formatCount(count, "write")} ${lossWordsOf(state.snapshot).fate}`,
-  }));
   return (
     <>
       {actionMarks.map(({ atMs }) => (
         <path key={atMs} d={`M${x(atMs)} 24V92`} className="stroke-text" strokeWidth="2" />
       ))}
-      {withoutOverlaps(actionMarks, x, ({ label }) => labelWidthOf(label)).map(({ atMs, label }) => (
-        <text key={atMs} x={x(atMs) - 3} y="14" fontSize={labelSizePx} className="fill-text font-city">
+      {withoutOverlaps(actionMarks).map(({ atMs, label, left }) => (
+        <text key={atMs} x={left} y="14" fontSize={labelSizePx} className="fill-text font-city">
           {label}
         </text>
       ))}
-      {lost.map(({ atMs, label }) => (
+      {losses.map(({ atMs, lost, isFlipped }, i) => (
         <g key={atMs} transform={`translate(${x(atMs)} 111)`}>
           <g transform="scale(0.7)">
             <SiteMark state="diverged" />
           </g>
-          <text x="13" y="5" fontSize={labelSizePx} className="fill-text font-city">
-            {label}
+          <text
+            x={isFlipped ? -13 : 13}
+            y="5"
+            textAnchor={isFlipped ? "end" : "start"}
+            fontSize={labelSizePx}
+            className="fill-text font-city"
+          >
+            {i > 0 ? `${lost} more` : `${formatCount(lost, "write")} ${lossWordsOf(state.snapshot).fate}`}
           </text>
         </g>
       ))}
@@ -236,30 +245,35 @@ function Marks({
   );
 }
 
-/** Adds up losses whose labels would overlap. */
+/** Adds up losses whose labels would overlap. Near the end of the strip, a label is flipped to the left of its icon. */
 function mergedLosses(
   { lossMarkers: markers, snapshot }: TimeState,
   x: (ms: number) => number,
-): TimeState["lossMarkers"] {
+  width: number,
+) {
   const total = markers.reduce((sum, { lost }) => sum + lost, 0);
   const widest = lossIconPx + labelWidthOf(`${total} writes ${lossWordsOf(snapshot).fate}`);
-  const shown = withoutOverlaps(markers, x, () => widest);
-  return shown.map(({ atMs }, i) => {
+  const shown = withoutOverlaps(
+    markers.map(({ atMs }) => {
+      const isFlipped = x(atMs) + widest > width;
+      const left = isFlipped ? x(atMs) - widest : x(atMs);
+      return { atMs, isFlipped, left, right: left + widest };
+    }),
+  );
+  return shown.map(({ atMs, isFlipped }, i) => {
     const own = markers.filter((each) => each.atMs >= atMs && each.atMs < (shown[i + 1]?.atMs ?? Infinity));
-    return { atMs, lost: own.reduce((sum, { lost }) => sum + lost, 0) };
+    return { atMs, isFlipped, lost: own.reduce((sum, { lost }) => sum + lost, 0) };
   });
 }
 
 /** Drops marks whose labels would overlap. */
-function withoutOverlaps<Mark extends { readonly atMs: number }>(
+function withoutOverlaps<Mark extends Readonly<Record<"left" | "right", number>>>(
   marks: readonly Mark[],
-  x: (ms: number) => number,
-  widthOf: (mark: Mark) => number,
 ): readonly Mark[] {
   let freeFrom = Number.NEGATIVE_INFINITY;
-  return marks.filter((mark) => {
-    if (x(mark.atMs) < freeFrom) return false;
-    freeFrom = x(mark.atMs) + widthOf(mark);
+  return marks.filter(({ left, right }) => {
+    if (left < freeFrom) return false;
+    freeFrom = right;
     return true;
   });
 }

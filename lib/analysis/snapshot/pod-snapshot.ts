@@ -99,7 +99,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       return {
         ...siteSnapshot(city, belief, report, status),
         presence,
-        cannotWrite: obstacles.get(site) ?? cannotWrite(presence, report),
+        cannotWrite: obstacles.get(site) ?? cannotWrite(presence, report, stop !== undefined),
         ...(isHeld ? sources.roleOf(site, heartbeat) : { role: "replica" as const, epoch: 0 }),
         ...(load && { load }),
         ...(holding && { holding }),
@@ -258,12 +258,11 @@ function siteSnapshot(
   };
 }
 
-function cannotWrite(presence: Presence, report: SeatReport | null): string | null {
+function cannotWrite(presence: Presence, report: SeatReport | null, isDown: boolean): string | null {
   if (presence === "empty") return "Nobody has joined as this site.";
   if (report !== null) return report.cannotWrite;
-  return isAttending({ presence })
-    ? "This site is starting."
-    : "Its tab is closed or cannot reach the server.";
+  if (isAttending({ presence })) return "This site is starting.";
+  return isDown ? "This site is down." : "Its tab is closed or cannot reach the server.";
 }
 
 /** From best to worst. */

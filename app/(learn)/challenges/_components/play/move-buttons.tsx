@@ -1,5 +1,8 @@
+import { isAway } from "@/app/_shared/board/rows";
 import { nodeName } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
+import { moveAtMs } from "@/lib/teaching/challenge/attempt";
+import type { AttemptFrame } from "@/lib/teaching/challenge/frames";
 import { type Move, maxMoves } from "@/lib/teaching/challenge/schema";
 import { Action } from "./board";
 import type { Game } from "./use-game";
@@ -10,14 +13,25 @@ function targetsOf({ verb }: Move): readonly string[] {
   return "site" in verb && verb.site !== undefined ? [verb.site] : [];
 }
 
+/** Crashing a site that is down, or restarting one that runs, would only use up a move. */
+function isPointless({ verb }: Move, frame: AttemptFrame | undefined): boolean {
+  const site = "site" in verb && frame?.pod.sites.find(({ id }) => id === verb.site);
+  if (!site) return false;
+  return isAway(site) ? verb.do === "crash" && verb.disk !== "lost" : verb.do === "restart";
+}
+
 type Props = {
-  readonly game: Pick<Game, "challenge" | "state" | "play">;
+  readonly game: Pick<Game, "challenge" | "state" | "play"> & {
+    readonly playback: { readonly simulation: { readonly frames: readonly AttemptFrame[] } | null };
+  };
   readonly sites: readonly SiteId[];
   readonly className: string;
 };
 
 /** The moves that act on exactly these sites: one site, the link between two or, with none, the whole cluster. */
-export function MoveButtons({ game: { challenge, state, play }, sites, className }: Props) {
+export function MoveButtons({ game: { challenge, state, play, playback }, sites, className }: Props) {
+  const nextMoveMs = moveAtMs(challenge, state.moves.length);
+  const frame = playback.simulation?.frames.findLast(({ atMs }) => atMs <= nextMoveMs);
   const isOwn = (move: Move) => String(targetsOf(move).toSorted()) === String(sites.toSorted());
   // A button's place shows its target, so only screen readers need these words.
   const place = new RegExp(`( (?:in|from|between) ${sites.map(nodeName).join(" and ")}(?! and))`);
@@ -27,7 +41,7 @@ export function MoveButtons({ game: { challenge, state, play }, sites, className
       <Action
         key={move.id}
         className={className}
-        isEnabled={state.answer === null && state.moves.length < maxMoves}
+        isEnabled={state.answer === null && state.moves.length < maxMoves && !isPointless(move, frame)}
         onClick={() => play(move)}
       >
         {start}

@@ -1,9 +1,14 @@
 import { lectureHref, pageHref } from "@/app/_shared/ui/page-links";
 import { Comparison } from "./comparison";
+import { FinishedMark } from "./finished-mark";
 
 export type LearnContent = {
   readonly essay: { readonly html: string; readonly className: string };
-  readonly lectures: readonly { readonly id: string; readonly title: string }[];
+  readonly lectures: readonly {
+    readonly id: string;
+    readonly title: string;
+    readonly requiredActs: readonly string[];
+  }[];
 };
 
 const practice = [
@@ -13,7 +18,7 @@ const practice = [
 ];
 
 export function LearnPage({ essay, lectures }: LearnContent) {
-  const course = lectures.map(({ id, title }) => ({ title, href: lectureHref(id) }));
+  const course = lectures.map(({ id, ...lecture }) => ({ ...lecture, href: lectureHref(id) }));
   return (
     <main className="mx-auto max-w-[90rem] px-4 pt-4 pb-20 text-base sm:px-6 lg:px-10">
       <h1 className="text-says leading-[1.1] font-strong tracking-[-0.045em] sm:text-[2.375rem]">
@@ -32,17 +37,23 @@ export function LearnPage({ essay, lectures }: LearnContent) {
   );
 }
 
-function Links({ heading, links }: { readonly heading: string; readonly links: typeof practice }) {
+type Link = { readonly href: string; readonly title: string; readonly requiredActs?: readonly string[] };
+
+function Links({ heading, links }: { readonly heading: string; readonly links: readonly Link[] }) {
   return (
     <nav aria-label={heading} className="mt-10 grid gap-2">
       <h2 className="mb-1 text-2xl font-semibold tracking-[-0.02em]">{heading}</h2>
-      {links.map(({ href, title }) => (
+      {links.map(({ href, title, requiredActs }) => (
         <a
           key={href}
           href={href}
           className="flex justify-between rounded-2xl border border-line bg-surface px-4 py-3 font-city hover:border-text"
         >
-          {title} <span aria-hidden="true">→</span>
+          <span>
+            {requiredActs && <FinishedMark acts={requiredActs} />}
+            {title}
+          </span>{" "}
+          <span aria-hidden="true">→</span>
         </a>
       ))}
     </nav>

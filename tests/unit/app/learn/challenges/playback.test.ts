@@ -88,7 +88,7 @@ test("a cut link counts the writes that the replica's engine lacks", () => {
 });
 
 test.each(challenges)("every move of $id has exactly one button", (challenge) => {
-  const game = { challenge, state: freshState, play: () => {} };
+  const game = { challenge, state: freshState, play: () => {}, playback: { simulation: null } };
   const renderMoves = (...sites: readonly SiteId[]) =>
     createElement(MoveButtons, { game, sites, className: "" });
   const frame = must(framesOf({ challenge, moves: [], fix: null })[0], "a frame");
@@ -100,6 +100,19 @@ test.each(challenges)("every move of $id has exactly one button", (challenge) =>
     button.replace(/<[^>]+>/g, "").replaceAll("&#x27;", "'"),
   );
   expect(labels.toSorted()).toEqual(challenge.moves.map(({ label }) => label).toSorted());
+});
+
+test("a site that is down cannot be crashed, and one that is running cannot be restarted", () => {
+  const disabledAfter = (...moves: readonly string[]) => {
+    const attempt = attemptOf("async-data-loss", moves);
+    const playback = { simulation: { frames: framesOf(attempt) } };
+    const game = { challenge: attempt.challenge, state: { ...freshState, moves }, play: () => {}, playback };
+    const sites = ["london" as SiteId];
+    const html = renderToStaticMarkup(createElement(MoveButtons, { game, sites, className: "" }));
+    return [...html.matchAll(/aria-disabled="true"[^>]*>(\w+)/g)].map(([, label]) => label);
+  };
+  expect(disabledAfter()).toEqual(["Restart"]);
+  expect(disabledAfter("crash-london")).toEqual(["Crash"]);
 });
 
 test("a split brain shows both primaries, both cuts and every write that only the old primary has", () => {
