@@ -2,19 +2,30 @@ import { expect, test } from "vitest";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import { must } from "@/lib/kernel/assert";
 import { verbSchema } from "@/lib/protocol/verb";
+import type { Lesson } from "@/lib/teaching/lesson/schema";
 import { runCommand } from "@/server/lab/commands";
 import type { Room } from "../soak/class/room";
-import { askedTo, inAct, phoneOf, play, resultOf } from "./in-act";
+import { lessonWith, ownLesson } from "../support/lessons";
+import { askedTo, inAct, inActOf, phoneOf, play, resultOf } from "./in-act";
 
 async function perform({ server }: Room, verb: object): Promise<void> {
   const answer = await runCommand(must(server.process(), "a server").lab, verbSchema.parse(verb));
   expect(answer.ok).toBe(true);
 }
 
+const withoutRestarts = (lesson: Lesson): Lesson => ({
+  ...lesson,
+  acts: lesson.acts.map((act) => ({
+    ...act,
+    break: act.break.filter((step) => step.do !== "restart"),
+    seeMs: 13_000,
+  })),
+});
+
 const accountIn = (room: Room) => accountOf(must(room.report().acts.find(isPlayed), "a result"), String);
 
 test("[L40] an outage that only the repair ends is still down, for as long as it was watched", () =>
-  inAct("four-lose-two", async (room) => {
+  inActOf(withoutRestarts(lessonWith("four-lose-two")), "four-lose-two", async (room) => {
     await play(room);
     await room.time.sleep(20_000);
     expect(room.snapshot().pods[0]?.outage?.firstOkMs).toBeTypeOf("number");
@@ -25,10 +36,10 @@ test("[L40] writes made while the result is awaited are served, but not counted"
   inAct("old-price", async (room) => {
     await room.press({ do: "next" });
     await room.until(() => room.act()?.step === "explain", 60_000);
-    for (const { site } of room.phones)
+    for (const site of room.snapshot().pods[0]?.view.members ?? [])
       await perform(room, { do: "op", session: "late", site, op: { f: "put", key: "late", value: site } });
     expect(await resultOf(room)).toMatchObject({ writes: { saved: 2, lost: 1, conflicts: 1 } });
-    expect(room.snapshot().pods[0]?.figures.writesOk).toBe(6);
+    expect(room.snapshot().pods[0]?.figures.writesOk).toBe(5);
   }));
 
 test("[L41] a loss long after the result does not appear under the answer that nothing was lost", () =>
@@ -91,7 +102,7 @@ test("[L41] a receipt names the side that won in the end, when a late phone chan
   }));
 
 test.each(["during", "after"])("[L41] a site that returns %s its act is named, and the times stay", (when) =>
-  inAct("leader-dies", async (room) => {
+  inActOf(ownLesson, "leader-dies", async (room) => {
     await room.press({ do: "next" });
     const primary = await askedTo(room, "crash");
     primary.close(true);
@@ -113,7 +124,7 @@ test.each(["during", "after"])("[L41] a site that returns %s its act is named, a
 );
 
 test("[L41] a phone that locked after the result is not missing once a late site has returned", () =>
-  inAct("leader-dies", async (room) => {
+  inActOf(ownLesson, "leader-dies", async (room) => {
     await room.press({ do: "next" });
     const primary = await askedTo(room, "crash");
     primary.close(true);

@@ -60,7 +60,10 @@ test("[L24] [L25] only the asked student decides, once, in time and with a valid
       notes: { mechanism },
     } = await resultOf(room);
     expect(truth).toBe(0);
-    expect(mechanism).toMatchObject({ versions: [{ value: 7.5 }, { value: 15 }], resolution: { value: 11 } });
+    expect(mechanism).toMatchObject({
+      versions: [{ items: [{ value: 7.5 }] }, { items: [{ value: 15 }] }],
+      resolution: { value: 11 },
+    });
     expect(new Set([first.phone, ignored.phone, third.phone]).size).toBe(3);
     expect(room.snapshot().teacher?.say).toContain("Our operator settled on 11.");
   }));

@@ -3,6 +3,7 @@ import { must } from "@/lib/kernel/assert";
 import { checkPages } from "../soak/class/pages";
 import type { Phone } from "../soak/class/phone";
 import { obedient } from "../soak/class/student";
+import { ownLesson } from "../support/lessons";
 import { askedTo, inAct, inActOf, phoneOf, play, resultOf } from "./in-act";
 
 test.each([2, 3])("%i of four phones sleep through Next, wake during the prediction and get sites", (count) =>
@@ -123,7 +124,7 @@ test("a survivor that sleeps is not mistaken for a database that nobody used", (
   }));
 
 test("an active-active act starts with one phone asleep, without treating it as a lost disk", () =>
-  inAct("leader-dies", async (room) => {
+  inActOf(ownLesson, "leader-dies", async (room) => {
     room.phones[0]?.setLocked(true);
     await room.press({ do: "act", id: "room-splits", step: "break" });
     const pod = () => room.snapshot().pods[0];
@@ -175,12 +176,16 @@ test("no answer is marked if the script's writes go to sleeping phones", () =>
     });
   }));
 
-test("a question about four cities is not answered by the three that were awake", () =>
-  inAct("four-lose-two", async (room) => {
-    room.phones[0]?.setLocked(true);
-    await room.time.sleep(10_000);
-    expect(await play(room)).toMatchObject({ verdict: { truth: null, inconclusive: "too-few-cities" } });
-  }));
+test("a question about five cities is not answered by the four that were awake", () =>
+  inAct(
+    "five-lose-two",
+    async (room) => {
+      room.phones[0]?.setLocked(true);
+      await room.time.sleep(10_000);
+      expect(await play(room)).toMatchObject({ verdict: { truth: null, inconclusive: "too-few-cities" } });
+    },
+    5,
+  ));
 
 test("a question about five cities is not answered by a class of four", () =>
   inAct("five-lose-two", async (room) => {
