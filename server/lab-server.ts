@@ -16,7 +16,7 @@ import { labRoutes } from "./http/api";
 import { createKeyRoute } from "./http/create-access";
 import { createRequestDispatcher, type PageHandler } from "./http/dispatcher";
 import { createStoreProbe, healthRoutes } from "./http/health";
-import { oneFileRoute } from "./http/one-file";
+import { singleFileRoutes } from "./http/one-file";
 import { previewImageRoute } from "./http/preview-images";
 import { createRouter } from "./http/router";
 import { visitorOf } from "./http/visitor";
@@ -155,7 +155,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
       }),
       ...healthRoutes({ version, config, hosts, metrics, store, rateLimits, notReady }),
       createKeyRoute({ config, createKey, rateLimits }),
-      oneFileRoute,
+      ...singleFileRoutes,
       previewImageRoute,
     ]),
   );

@@ -1,15 +1,15 @@
 import { copyFileSync, readFileSync } from "node:fs";
-import { basename, dirname, join, relative } from "node:path";
+import { basename, dirname, join } from "node:path";
 import tailwind from "@tailwindcss/postcss";
 import { type BuildOptions, build, type Metafile, type Plugin } from "esbuild";
 import postcss from "postcss";
 import { root } from "../place";
 
-// Bundles the static export and the single-file page. Next's output needs a base path that is known at build time,
+// Bundles the static export and the single files. Next's output needs a base path that is known at build time,
 // whereas these must work below any path and from `file:` URLs.
 
-/** Matches a module-relative asset URL: a Worker script or a data file. */
-const assetUrlPattern = /new URL\("(\.\/[^"]+)", import\.meta\.url\)/g;
+/** Matches a module-relative asset URL: a data file, or a Worker script with its options. */
+const assetUrlPattern = /new URL\("(\.\/[^"]+)", import\.meta\.url\)(, \{ type: "module" \})?/g;
 
 export const commonBuildOptions = {
   absWorkingDir: root,
@@ -23,11 +23,9 @@ export const commonBuildOptions = {
   legalComments: "none",
 } as const satisfies BuildOptions;
 
-const productionDefines = { "process.env.NODE_ENV": '"production"' };
-export const singleFileDefines = { ...productionDefines, FAULTLINE_SINGLE_FILE: "true" };
 /** Compile-time constants. `toRoot` is the path from a page to the site root. */
 export const definesFor = (toRoot: string) => ({
-  ...productionDefines,
+  "process.env.NODE_ENV": '"production"',
   FAULTLINE_ROOT: JSON.stringify(toRoot),
 });
 
@@ -73,52 +71,23 @@ export function chunksFor({ outputs }: Metafile, sources: readonly string[]): re
 
 /** Rewrites asset URLs to their names in the output folder, and collects their source paths in `found`. */
 function externalAssetsPlugin(found: Set<string>): Plugin {
-  return assetUrlPlugin((path) => {
+  return assetUrlPlugin((path, options) => {
     found.add(path);
-    return `new URL(${JSON.stringify(`./${basename(path).replace(/\.ts$/, ".js")}`)}, import.meta.url)`;
+    return `new URL(${JSON.stringify(`./${basename(path).replace(/\.ts$/, ".js")}`)}, import.meta.url)${options}`;
   });
 }
 
-/** For the single-file build: inlines Workers as blob URLs and omits data files. */
-export function inlineAssetsPlugin(): Plugin {
-  return assetUrlPlugin((path, names) => {
-    if (!path.endsWith(".ts")) return `new URL("about:blank")`;
-    const name = `program${names.length}`;
-    names.push(workerImport(name, path));
-    return `URL.createObjectURL(new Blob([${name}], { type: "text/javascript" }))`;
-  });
-}
-
-export function workerImport(name: string, path: string): string {
-  return `import ${name} from ${JSON.stringify(`program:${path}`)};`;
-}
-
-function assetUrlPlugin(write: (path: string, imports: string[]) => string): Plugin {
+/** Replaces each asset URL by the expression that `write` gives for its source path. */
+export function assetUrlPlugin(write: (path: string, workerOptions: string) => string): Plugin {
   return {
     name: "asset-urls",
-    setup({ onLoad, onResolve }) {
-      onLoad({ filter: /[\\/]app[\\/].*\.tsx?$/, namespace: "file" }, ({ path }) => {
-        const imports: string[] = [];
-        const text = readFileSync(path, "utf8").replace(assetUrlPattern, (_, name: string) =>
-          write(join(dirname(path), name), imports),
-        );
-        const isClassic = imports.length > 0;
-        const contents = isClassic ? text.replaceAll(', { type: "module" })', ")") : text;
-        return { contents: `${imports.join("")}${contents}`, loader: path.endsWith("x") ? "tsx" : "ts" };
-      });
-      onResolve({ filter: /^program:/ }, ({ path }) => ({
-        path: path.slice("program:".length),
-        namespace: "program",
+    setup({ onLoad }) {
+      onLoad({ filter: /[\\/]app[\\/].*\.tsx?$/ }, ({ path }) => ({
+        contents: readFileSync(path, "utf8").replace(assetUrlPattern, (_, name: string, options = "") =>
+          write(join(dirname(path), name), options),
+        ),
+        loader: path.endsWith("x") ? "tsx" : "ts",
       }));
-      onLoad({ filter: /./, namespace: "program" }, async ({ path }) => {
-        const { outputFiles } = await build({
-          ...commonBuildOptions,
-          entryPoints: [relative(root, path)],
-          format: "iife",
-          define: singleFileDefines,
-        });
-        return { contents: outputFiles[0]?.text ?? "", loader: "text" };
-      });
     },
   };
 }

@@ -1,3 +1,4 @@
+import { singleFiles } from "../http/one-file";
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, posix } from "node:path";
@@ -8,13 +9,13 @@ import { browserCheckScript } from "../../lib/protocol/browser-support";
 import { initialSoloState } from "../../lib/simulator/playback/initial-state";
 import { challenges } from "../../lib/teaching/challenge/bundled/all";
 import { briefs } from "../../lib/teaching/challenge/design/briefs/all";
-import { lectures } from "../../lib/teaching/lesson/bundled/lectures";
+import { bundledLessons } from "../../lib/teaching/lesson/bundled/all";
 import { outageStrips } from "../../lib/teaching/lesson/outage-strips";
 import { outages } from "../../lib/teaching/lesson/outages/all";
 import { root } from "../place";
 import { bundlePages, chunksFor, commonBuildOptions, definesFor, styles, writeFonts } from "./bundle";
 import { replaceExport } from "./export-folder";
-import { buildSingleFilePage } from "./one-file";
+import { buildSingleFile } from "./one-file";
 import { writePreviewImages } from "./preview-images";
 
 const usage = `npm run export -- [FOLDER] [ADDRESS]
@@ -65,7 +66,7 @@ async function writeSite(folder: string, address: string): Promise<void> {
   writePage(folder, "replay", { title: "Replay", body: pageOf("replay") });
   writePage(folder, "merge", { title: "Merge exercises", body: pageOf("merge") });
   writeChallenges(folder, pageOf);
-  for (const { id, lesson } of lectures)
+  for (const { id, lesson } of bundledLessons)
     writePage(
       folder,
       "learn",
@@ -86,7 +87,7 @@ async function writeSite(folder: string, address: string): Promise<void> {
     filter: (path) => basename(path) === "images" || path.endsWith(".webp"),
   });
   copyFileSync(join(root, "public", "old-browser.html"), join(files, "old-browser.html"));
-  writeFileSync(join(folder, "solo", "one-file.html"), await buildSingleFilePage());
+  for (const { entry, path } of singleFiles) writeFileSync(join(folder, path), await buildSingleFile(entry));
   writePage(folder, "", { title: "Every tab is a data centre", body: home });
   // By default, `npx serve` redirects from `.html` and loses the query, and with it a homework set.
   writeFileSync(join(folder, "serve.json"), JSON.stringify({ cleanUrls: ["!**/*.html"] }));

@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { outageStrips } from "../../lib/teaching/lesson/outage-strips";
-import { oneFilePath } from "../http/one-file";
+import { singleFiles } from "../http/one-file";
 import { previewImagesFolder } from "../http/preview-images";
-import { buildSingleFilePage } from "./one-file";
+import { buildSingleFile } from "./one-file";
 import { writePreviewImages } from "./preview-images";
 
-// A build step, run by `ensureBuilt`: the link previews and the template for "save as one page".
+// A build step, run by `ensureBuilt`: the link previews and the templates of the single files.
 mkdirSync(previewImagesFolder, { recursive: true });
 await writePreviewImages(previewImagesFolder, outageStrips());
-writeFileSync(oneFilePath, await buildSingleFilePage());
+for (const { entry, file } of singleFiles) writeFileSync(file, await buildSingleFile(entry));

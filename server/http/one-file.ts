@@ -5,20 +5,27 @@ import { root } from "../place";
 import { sendError } from "./respond";
 import type { Route } from "./router";
 
-/** Written by the page build. */
-export const oneFilePath = join(root, "dist", "one-file.html");
+/** The templates of a saved run and of the take-home file, which the page build writes. */
+export const singleFiles = (
+  [
+    { entry: "one-file", path: "/solo/one-file.html" },
+    { entry: "take-home", path: "/challenges/take-home.html" },
+  ] as const
+).map((each) => ({ ...each, file: join(root, "dist", `${each.entry}.html`) }));
 
-/** The HTML template for a saved run. Served only as a download, never rendered from this origin. */
-export const oneFileRoute: Route = {
-  method: "GET",
-  path: "/solo/one-file.html",
-  async handle({ response }) {
-    const page = await readFile(oneFilePath).catch(() => null);
-    if (page === null) return sendError(response, apiError("UNAVAILABLE", "The pages have not been built."));
-    response.writeHead(200, {
-      "Content-Type": "application/octet-stream",
-      "Content-Disposition": 'attachment; filename="faultline.html"',
-    });
-    response.end(page);
-  },
-};
+/** Served only as downloads, never rendered from this origin. */
+export const singleFileRoutes = singleFiles.map(
+  ({ path, file }): Route => ({
+    method: "GET",
+    path,
+    async handle({ response }) {
+      const page = await readFile(file).catch(() => null);
+      if (page === null) return sendError(response, apiError("UNAVAILABLE", "The pages have not been built."));
+      response.writeHead(200, {
+        "Content-Type": "application/octet-stream",
+        "Content-Disposition": 'attachment; filename="faultline.html"',
+      });
+      response.end(page);
+    },
+  }),
+);

@@ -26,8 +26,8 @@ test("a teacher finds the Raft lesson, reads its plan, watches a simulation and 
   await page.goBack();
   await expect(page.getByRole("searchbox")).toHaveValue("raft");
 
-  await details.getByRole("link", { name: "Watch a simulation" }).click();
-  await expect(page.getByRole("button", { name: "What if?" })).toBeVisible();
+  await details.getByRole("link", { name: "Take it alone" }).click();
+  await expect(page.getByRole("link", { name: "Start", exact: true })).toBeVisible();
   await page.goBack();
   await details.getByRole("button", { name: "Start with my class" }).click();
   await expect(page).toHaveURL(/\/console\//);
@@ -55,7 +55,7 @@ test("five lessons have pictures, and the rest unfold by hand or by link", async
   await expect(rows).toHaveCount(5);
   await expect(rows.locator("svg[role=img]")).toHaveCount(5);
   await expect(rows.first()).toContainText("Failover, hands on");
-  await expect(page.getByRole("link", { name: "Watch a simulation" })).toBeInViewport();
+  await expect(page.getByRole("link", { name: "Take it alone" })).toBeInViewport();
   await rows.nth(1).click();
   await expect(page.getByRole("link", { name: "Take it alone" })).toBeInViewport();
 });

@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
 import { draftKey } from "../../app/_shared/drafts/storage";
-import { readerLectures } from "../../lib/teaching/lesson/reading";
+import { readerLectures } from "../support/reader-lessons";
 import { test } from "./fixtures";
 
 test("/learn opens a linked situation, scrubs both halves and opens one in the sandbox", async ({

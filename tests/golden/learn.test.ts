@@ -6,10 +6,12 @@ import { frameCaptionsOf } from "@/app/(learn)/learn/_components/lecture/caption
 import { ActExplanation } from "@/app/(learn)/learn/_components/lecture/explanation";
 import { buttonLabelAt } from "@/app/(learn)/learn/_components/lecture/path";
 import { findingsOf } from "@/lib/analysis/results/findings";
+import { openMergeCalls } from "@/lib/cluster/quickjs/for-rules";
 import { assert, must } from "@/lib/kernel/assert";
 import { expectedAnswers } from "@/lib/teaching/lesson/answers";
-import { type ReaderAct, type ReaderLecture, readerLectures } from "@/lib/teaching/lesson/reading";
+import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/reading";
 import { actsAfter, recordAct } from "@/lib/teaching/rehearsal/record";
+import { readerLectures, readerLessons } from "../support/reader-lessons";
 
 const textOf = (element: ReactElement) =>
   renderToStaticMarkup(element)
@@ -26,7 +28,7 @@ function transcriptOf(lecture: ReaderLecture, act: ReaderAct, option: number): s
   assert(isPlayed(shown), "the act has a result");
   expect.soft(shown.result.verdict.inconclusive, act.id).toBeNull();
   if (act.choice) expect.soft(shown.attempts?.[0]?.passed, act.id).toBe(act.choice.options[option]?.passes);
-  else expect.soft(expectedAnswers(act), act.id).toContain(shown.result.verdict.truth);
+  else if (act.predict) expect.soft(expectedAnswers(act), act.id).toContain(shown.result.verdict.truth);
 
   const { stale, lost } = frames.at(-1)?.pod.live ?? {};
   const { result } = findingsOf(shown);
@@ -98,4 +100,20 @@ describe.each(readerLectures)("$id, taken alone", (lecture) => {
         .not.toMatch(classroomWords);
     }
   });
+});
+
+test("the acts of the single lessons can be taken alone too", async () => {
+  await openMergeCalls();
+  const seen = new Set(readerLectures.flatMap(({ acts }) => acts.map(({ id }) => id)));
+  const text = readerLessons.flatMap((lesson) =>
+    lesson.acts.flatMap((act) => {
+      const { title, premises, predict, check, terms } = act;
+      expect.soft(JSON.stringify([title, premises, predict, check, terms])).not.toMatch(classroomWords);
+      if (seen.has(act.id) || act.task.do === "merge") return [];
+      seen.add(act.id);
+      return transcriptOf(lesson, act, 0);
+    }),
+  );
+  await expect(text.join("\n")).toMatchFileSnapshot("learn/single-lessons.txt");
+  expect(classroomWords.exec(text.join("\n").replace(/^#.*/gm, ""))?.[0]).toBeUndefined();
 });

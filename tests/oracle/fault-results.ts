@@ -2,9 +2,9 @@
 
 import { deepEqual, equal, match, ok } from "node:assert/strict";
 import { createElement } from "react";
+import { ExperimentsSheet } from "@/app/(class)/_shared/report/experiments-sheet";
 import { ConsoleStatus } from "@/app/(class)/console/_components/console-status";
 import { ExperimentList } from "@/app/(class)/console/_components/experiment-list";
-import { ExperimentsSheet } from "@/app/(class)/report/_components/experiments-sheet";
 import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { must } from "@/lib/kernel/assert";

@@ -3,8 +3,8 @@
 import { deepEqual, equal, match, ok } from "node:assert/strict";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
+import { ExperimentsSheet } from "@/app/(class)/_shared/report/experiments-sheet";
 import { ExperimentList } from "@/app/(class)/console/_components/experiment-list";
-import { ExperimentsSheet } from "@/app/(class)/report/_components/experiments-sheet";
 import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import { nameSides } from "@/lib/cluster/faults/sides";
 import { must } from "@/lib/kernel/assert";

@@ -1,4 +1,4 @@
-import { ReportSheet } from "@/app/(class)/report/_components/report-sheet";
+import { ReportSheet } from "@/app/(class)/_shared/report/report-sheet";
 import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import { limits } from "@/lib/protocol/limits";
 import { labsWith, reportWith } from "./class-size-labs";

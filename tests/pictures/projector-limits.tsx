@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { ReportSheet } from "@/app/(class)/report/_components/report-sheet";
+import { ReportSheet } from "@/app/(class)/_shared/report/report-sheet";
 import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import type { ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import { aLab, aLesson, aPod, aResult, aSite, fourteenSites } from "./lab-builders";

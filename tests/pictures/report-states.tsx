@@ -1,5 +1,5 @@
 import { Button } from "@/app/_shared/ui/button";
-import { ReportSheet } from "@/app/(class)/report/_components/report-sheet";
+import { ReportSheet } from "@/app/(class)/_shared/report/report-sheet";
 import { RoomCheckResult } from "@/app/(teach)/check/_components/room-check";
 import type { LabCode } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";

@@ -1,11 +1,11 @@
 import { createElement } from "react";
 import { expect, test } from "vitest";
 import { switchCommand } from "@/app/_shared/fault-controls/architecture";
+import { ExperimentsSheet } from "@/app/(class)/_shared/report/experiments-sheet";
 import { announcementOf } from "@/app/(class)/_shared/timeline/feed";
 import { feedbackLines } from "@/app/(class)/lab/_components/feedback-lines";
 import { shownHoldingOf } from "@/app/(class)/lab/_components/open-lab/holding-panel";
 import { MergeRules } from "@/app/(class)/lab/_components/open-lab/merge-rules";
-import { ExperimentsSheet } from "@/app/(class)/report/_components/experiments-sheet";
 import { sceneOf } from "@/app/(class)/screen/_components/scene";
 import { ScreenView } from "@/app/(class)/screen/_components/screen-view";
 import { assert, must } from "@/lib/kernel/assert";

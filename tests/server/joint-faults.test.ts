@@ -123,7 +123,7 @@ test("a result stays on the projector through the election that follows everybod
     await lab.command({ do: "askToFail", how: "crash" }, 1000);
     await lab.command({ do: "finishRequest" });
     await lab.command({ do: "repair" }, 20_000);
-    expect(projected(lab)).toContain("3 sites stopped at once.");
+    expect(projected(lab)).toContain(`${lab.pod().view.members.length} sites stopped at once.`);
   }));
 
 test("a small system gives its sites to students before bots, once the class has taken sides", () =>

@@ -1,8 +1,8 @@
 import { createElement } from "react";
 import { test } from "vitest";
 import { isPlayed } from "@/app/_shared/results/wording";
-import { csvOf } from "@/app/(class)/report/_components/report-csv";
-import { ActsTable } from "@/app/(class)/report/_components/tables";
+import { csvOf } from "@/app/(class)/_shared/report/report-csv";
+import { ActsTable } from "@/app/(class)/_shared/report/tables";
 import { sceneOf } from "@/app/(class)/screen/_components/scene";
 import { must } from "@/lib/kernel/assert";
 import { classReportSchema } from "@/lib/protocol/lab/class-report";

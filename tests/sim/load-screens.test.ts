@@ -3,7 +3,7 @@ import { headroomRowsOf, liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanism
 import { comparisonOf } from "@/app/_shared/results/comparison";
 import { formatShare, liveLoadHeadline } from "@/app/_shared/results/load-text";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
-import { csvOf } from "@/app/(class)/report/_components/report-csv";
+import { csvOf } from "@/app/(class)/_shared/report/report-csv";
 import { sceneOf } from "@/app/(class)/screen/_components/scene";
 import { measuresOf } from "@/lib/analysis/results/measures";
 import { must } from "@/lib/kernel/assert";

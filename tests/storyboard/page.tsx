@@ -1,6 +1,6 @@
 /** The script of the browser page that draws frames. */
 
-import { ReportSheet } from "@/app/(class)/report/_components/report-sheet";
+import { ReportSheet } from "@/app/(class)/_shared/report/report-sheet";
 import { must } from "@/lib/kernel/assert";
 import { Console } from "../pictures/console-states";
 import { findOverlaps } from "../pictures/overlaps";

@@ -10,7 +10,7 @@ import {
 import { clusterSentencesOf } from "@/app/_shared/cluster-settings/sentences";
 import { FindSystem, type SystemFilter } from "@/app/_shared/presets/find-system";
 import { whoWrites } from "@/app/_shared/presets/grouping";
-import { presetDocsAt } from "@/app/_shared/ui/page-links";
+import { isSingleFile, presetDocsAt } from "@/app/_shared/ui/page-links";
 import { leadingPunctuationOf, PhraseButton } from "@/app/_shared/ui/phrase";
 import { presetOf } from "@/lib/cluster/presets/preset-of";
 import type { Cluster } from "@/lib/protocol/cluster";
@@ -71,7 +71,7 @@ export function ClusterForm({
           </div>
         </details>
       )}
-      {preset !== null && (
+      {preset !== null && !isSingleFile && (
         <p className="text-base">
           {title !== systemName(page.context.cluster) && `Other pages call these settings “${title}”. `}
           <a

@@ -8,6 +8,7 @@ import type { Exercise } from "@/lib/teaching/exercise/exercises";
 import firstExamples from "../../../lib/teaching/exercise/first-examples.json" with { type: "json" };
 import { Button } from "../ui/button";
 import { lazyComponent } from "../ui/lazy-component";
+import { isSingleFile } from "../ui/page-links";
 import { useWide } from "../ui/use-size";
 import { ConsoleOutput } from "./console-output";
 import { ForkAndJoin, MergeRows } from "./fork-and-join";
@@ -243,9 +244,11 @@ function ExampleDetails({ played }: { readonly played: MergeTestReplay }) {
       <div className="mt-2">
         <EventList of={played} />
       </div>
-      <Button className="mt-3" onClick={() => void openRun()}>
-        Open in the sandbox
-      </Button>
+      {!isSingleFile && (
+        <Button className="mt-3" onClick={() => void openRun()}>
+          Open in the sandbox
+        </Button>
+      )}
     </details>
   );
 }

@@ -49,3 +49,6 @@ export function linkWarning(url: string): string | null {
 
 /** False for a laptop's or a tunnel's address, where a page or link may be gone tomorrow. */
 export const isLasting = (url: string) => linkWarning(url) === null;
+
+export const linksTo = (items: readonly CourseItem[], setIds: readonly string[]) =>
+  items.map((item) => ({ title: item.title, href: itemHref(item, setIds) }));

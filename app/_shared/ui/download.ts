@@ -10,3 +10,9 @@ export function download(name: string, text: string, type = "application/json"):
   link.click();
   setTimeout(() => URL.revokeObjectURL(url), revokeAfterMs);
 }
+
+/** A file-system-safe name that keeps letters and digits of any script. */
+export function fileNameOf(name: string): string {
+  const plain = name.replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, "-").replaceAll(/^-+|-+$/g, "");
+  return plain.slice(0, 60) || "lesson";
+}

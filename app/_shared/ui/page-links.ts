@@ -58,3 +58,4 @@ export const outageHref = (id: string) => hrefOf(`news/${id}`, ".html");
 export const lectureHref = (id: string) => hrefOf(`learn/${id}`, ".html");
 /** A challenge, a design brief or `review`. */
 export const challengeHref = (id: string) => hrefOf(`challenges/${id}`, ".html");
+export const takeHomeTemplateHref = `${root ?? "/"}challenges/take-home.html`;

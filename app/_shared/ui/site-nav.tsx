@@ -11,6 +11,9 @@ type Props = {
   readonly path: string;
 };
 
+export const placeLinkClass =
+  "flex h-full items-center px-2 text-muted -outline-offset-2 hover:text-text aria-[current]:font-strong aria-[current]:text-text aria-[current]:shadow-[inset_0_-3px_var(--text)]";
+
 /** The navigation bar. A page below it fills the rest of the window with `h-page` or `min-h-page`. */
 export function SiteNav({ path }: Props) {
   const current = places.find(({ paths }) => paths.test(path));
@@ -23,11 +26,7 @@ export function SiteNav({ path }: Props) {
       <ul className="ml-2 flex h-full gap-x-1 max-md:hidden">
         {places.map((place) => (
           <li key={place.name}>
-            <PlaceLink
-              place={place}
-              path={path}
-              className="flex h-full items-center px-2 text-muted -outline-offset-2 hover:text-text aria-[current]:font-strong aria-[current]:text-text aria-[current]:shadow-[inset_0_-3px_var(--text)]"
-            />
+            <PlaceLink place={place} path={path} className={placeLinkClass} />
           </li>
         ))}
       </ul>

@@ -1,9 +1,6 @@
 import { type AppRule, isCodeRule } from "../../protocol/cluster";
 import { hasMergeCalls, provideMergeCalls } from "../merge/rules/merge-function";
 
-/** Set for single-file builds, where each Worker would embed its own sandbox, larger than the rest of the page. */
-declare const FAULTLINE_SINGLE_FILE: true | undefined;
-
 /** Loads the sandbox if any rule needs it, which most clusters do not. Await this before running a cluster. */
 export async function loadSandboxIfNeeded(rules: readonly AppRule[] = []): Promise<void> {
   if (rules.some(isCodeRule)) await openMergeCalls();
@@ -11,7 +8,7 @@ export async function loadSandboxIfNeeded(rules: readonly AppRule[] = []): Promi
 
 /** For hosts whose cluster may get a merge function while it runs. */
 export async function openMergeCalls(): Promise<void> {
-  if (typeof FAULTLINE_SINGLE_FILE === "undefined" && !hasMergeCalls()) {
+  if (!hasMergeCalls()) {
     const { openSandbox } = await import("./sandbox");
     provideMergeCalls((await openSandbox()).call);
   }

@@ -3,7 +3,7 @@
 import { citedActsOf, type Summary, type SummaryRow } from "../../protocol/lab/summary";
 import type { Act, Lesson } from "./schema";
 
-const measuredHeading = "In this class";
+export const measuredHeading = "In this class";
 
 /** The ids of the acts that a row is about. */
 export const actsBehind = (row: SummaryRow) => [

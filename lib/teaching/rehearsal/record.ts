@@ -1,5 +1,6 @@
 /** Records an act for a reader, who plays it back and causes each fault with a button. */
 
+import { citiesWantedFor } from "../lesson/formation";
 import { findWording } from "../../cluster/faults/describe";
 import type { Flight } from "../../cluster/runtime/flights";
 import { assert, must } from "../../kernel/assert";
@@ -26,7 +27,7 @@ export type RecordedAct = {
 };
 
 /** As many as the largest cluster in the course needs. */
-const students = 5;
+const minStudents = 5;
 const ticksPerFrame = 3;
 
 export function recordAct(lesson: Lesson, id: string, option = 0, seed = 1): RecordedAct {
@@ -37,7 +38,7 @@ export function recordAct(lesson: Lesson, id: string, option = 0, seed = 1): Rec
   let ticks = 0;
   const simulation = simulateAct(lesson, index, {
     seed,
-    students,
+    students: Math.max(minStudents, citiesWantedFor(act)),
     option,
     isBrief: true,
     flights,
@@ -49,7 +50,7 @@ export function recordAct(lesson: Lesson, id: string, option = 0, seed = 1): Rec
       frames.push({ pod: snapshot(), step, ...(verbs.length > 0 && { action: actionLabel(verbs) }) });
     },
   });
-  assert(simulation.ok, "every act of the course runs with this class");
+  assert(simulation.ok, "an act runs with the class that it was written for");
   const result = resultIn(act, simulation.value);
   const last = withFinalStaleReads(simulation.value.snapshot(), must(frames.pop(), "a frame").pod);
   return {

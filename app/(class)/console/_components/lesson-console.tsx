@@ -22,6 +22,7 @@ import { tabMemory } from "@/lib/tab/disk/tab-memory";
 import { type JoinAddress, JoinCard } from "./join-panel";
 import { ActControls, LessonPlan } from "./lesson-plan";
 import { ProjectorPreview } from "./projector-preview";
+import { TakeHomeButton } from "./take-home-button";
 import { PreviousReportLink, TeachAgain } from "./teach-again";
 import { Brand, LobbyToolbar, Toolbar, toolbarButtonClass } from "./toolbar";
 
@@ -81,6 +82,7 @@ export function LessonConsole(props: Props) {
           back={back}
         >
           {isLobby && <PreviousReportLink code={code} />}
+          {lesson.isOver && <TakeHomeButton lab={lab} labKey={labKey} />}
           {lesson.isOver && <TeachAgain lab={lab} labKey={labKey} />}
         </LessonPlan>
         <ActControls

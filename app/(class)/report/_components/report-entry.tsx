@@ -7,14 +7,14 @@ import { download } from "@/app/_shared/ui/download";
 import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { trimLink } from "@/app/_shared/ui/trim-link";
+import { ExperimentsSheet } from "@/app/(class)/_shared/report/experiments-sheet";
+import { csvOf } from "@/app/(class)/_shared/report/report-csv";
+import { ReportSheet } from "@/app/(class)/_shared/report/report-sheet";
+import { toStandaloneHtml } from "@/app/(class)/_shared/report/saved-report";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ApiError } from "@/lib/protocol/lab/api-error";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ExperimentsReport } from "@/lib/protocol/lab/experiment";
-import { ExperimentsSheet } from "./experiments-sheet";
-import { csvOf } from "./report-csv";
-import { ReportSheet } from "./report-sheet";
-import { toStandaloneHtml } from "./saved-report";
 
 /** Loads and shows the class report. The URL fragment holds the access token and, optionally, the reader's city. */
 export function ReportEntry({ code }: { readonly code: string }) {

@@ -6,7 +6,7 @@ import { openWithKey } from "@/app/_shared/lab/console-key";
 import { buttonClass } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { CopyLink } from "@/app/_shared/ui/copy-link";
-import { download } from "@/app/_shared/ui/download";
+import { download, fileNameOf } from "@/app/_shared/ui/download";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { Notice } from "@/app/_shared/ui/notice";
 import { type LessonChange, lessonDraftReducer } from "@/app/(teach)/_shared/lesson-drafts/draft";
@@ -309,10 +309,4 @@ export function LessonEditor({
       )}
     </main>
   );
-}
-
-/** A file-system-safe name that keeps letters and digits of any script. */
-function fileNameOf(name: string): string {
-  const plain = name.replaceAll(/[^\p{L}\p{M}\p{N}]+/gu, "-").replaceAll(/^-+|-+$/g, "");
-  return plain.slice(0, 60) || "lesson";
 }

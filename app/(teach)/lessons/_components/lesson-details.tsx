@@ -10,13 +10,13 @@ const link = `${action} grow border-outline bg-surface hover:bg-sunken`;
 
 /** What a lesson teaches and what can be done with it, before any lab exists. */
 export function LessonDetails({ entry }: { readonly entry: CatalogueEntry }) {
-  const { id, isLecture, diagram, minutes, objectives, acts, homework, topics } = entry;
+  const { id, diagram, minutes, objectives, acts, homework, topics } = entry;
   return (
     <>
       <p className="text-lg text-muted">
         {minutes} minutes, {formatCount(acts.length, "act")} ·{" "}
-        <a href={isLecture ? `/learn/${id}` : `/solo?lesson=${id}`} className="text-text underline">
-          {isLecture ? "Take it alone" : "Watch a simulation"}
+        <a href={`/learn/${id}`} className="text-text underline">
+          Take it alone
         </a>
       </p>
       {diagram && <StillDiagram name={diagram} className="mx-auto mt-4 w-full max-w-76 shrink-0" />}

@@ -190,7 +190,7 @@ export const oneBalancer: LibraryAct = {
     ...canYouVote,
     ask: "Every database server is healthy, but the only load balancer crashes. Can you still vote?",
     whyNot: [
-      "Your phone knows only the load balancer’s address.",
+      "A client knows only the load balancer’s address.",
       "Failover replaces a primary, not a load balancer.",
       "",
     ],

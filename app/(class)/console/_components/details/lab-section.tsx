@@ -12,6 +12,7 @@ import { download } from "@/app/_shared/ui/download";
 import { TextField } from "@/app/_shared/ui/field";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { type JoinAddress, JoinPanel } from "../join-panel";
+import { TakeHomeButton } from "../take-home-button";
 import { TeachAgain } from "../teach-again";
 
 /** Lab administration: joining, locking, downloads, reset and deletion. */
@@ -67,6 +68,7 @@ export function LabSection({
           />
         ))}
         {lab.pods.length > 0 && <ResetRow run={run} />}
+        <TakeHomeButton lab={lab} labKey={labKey} />
         {lab.lesson !== null && <TeachAgain lab={lab} labKey={labKey} />}
         <Row
           title={retentionOf(lab)}

@@ -4,7 +4,7 @@ import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { encodeRunLink } from "@/app/_shared/player/run-link";
 import { cx } from "@/app/_shared/ui/cx";
-import { pageHref } from "@/app/_shared/ui/page-links";
+import { isSingleFile, pageHref } from "@/app/_shared/ui/page-links";
 import { formatCount, seconds } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -134,9 +134,11 @@ function Attack({
             <button type="button" className={plainButton} onClick={() => setIndex(0)}>
               Watch it again
             </button>
-            <a href={href} className={textButton}>
-              Open in the sandbox
-            </a>
+            {!isSingleFile && (
+              <a href={href} className={textButton}>
+                Open in the sandbox
+              </a>
+            )}
           </div>
         </div>
         <ol aria-label="The attack" className="flex gap-2.5 max-lg:flex-col">

@@ -8,7 +8,7 @@ export function OutageLink({ id }: { readonly id: string }) {
   return (
     <p className="text-muted">
       It happened:{" "}
-      <a href={outageHref(id)} className="underline underline-offset-4">
+      <a href={outageHref(id) || undefined} className="underline-offset-4 [&[href]]:underline">
         {who}, {when}
       </a>
     </p>

@@ -1,18 +1,20 @@
 import { useMemo, useState } from "react";
 import { isPlayed } from "@/app/_shared/results/wording";
-import { Button, buttonClass } from "@/app/_shared/ui/button";
+import { Button } from "@/app/_shared/ui/button";
 import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/reading";
 import { ActExplanation } from "./explanation";
 import {
   actionsClass,
+  Check,
   Definition,
+  NextLink,
   mainActionClass,
   Prose,
   ReaderQuestion,
   StepHeading,
   StepTrail,
 } from "./parts";
-import { isUnsolvedChoice, nextAct, playsOf, questionOf, type Step, stepsOf } from "./path";
+import { isUnsolvedChoice, playsOf, questionOf, type Step, stepsOf } from "./path";
 import { ActPlayback } from "./playback";
 import { ActStage } from "./stage";
 import { usePlays } from "./use-plays";
@@ -37,15 +39,7 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
   const opening = played?.frames[0]?.pod;
   const question = questionOf(act);
   const isUnsolved = isUnsolvedChoice(act, shown);
-  const next = nextAct(lecture, act);
-  const nextLink = (
-    <a
-      href={`#${next?.id ?? "conclusion"}`}
-      className={isUnsolved ? buttonClass("plain", "large") : mainActionClass}
-    >
-      Next: {next?.title ?? "Conclusion"}
-    </a>
-  );
+  const nextLink = <NextLink lecture={lecture} after={act} isMain={!isUnsolved} />;
   const back = (
     <Button size="large" onClick={() => setStep(steps[steps.indexOf(step) - 1] ?? first)}>
       Back
@@ -106,7 +100,13 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
                 </figcaption>
               )}
             </figure>
-            {question && <ReaderQuestion question={question} onAnswer={start} />}
+            {question ? (
+              <ReaderQuestion question={question} onAnswer={start} />
+            ) : (
+              <button type="button" className={`${mainActionClass} w-fit`} onClick={() => start(0)}>
+                Watch it
+              </button>
+            )}
           </div>
         </>
       ) : (
@@ -114,8 +114,9 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
       )}
       {step === "Break" && played && (
         <ActPlayback act={act} frames={played.frames} flights={played.flights} back={back} onEnd={explain}>
-          {question?.ask} You {choice ? "chose" : "predicted"}:{" "}
-          <b className="font-strong text-text">{question?.answers[answer]}</b>
+          {question && (<>
+          {question.ask} You {choice ? "chose" : "predicted"}:{" "}
+          <b className="font-strong text-text">{question.answers[answer]}</b></>)}
         </ActPlayback>
       )}
       {step === "Explain" && played && isPlayed(shown) && (
@@ -151,6 +152,7 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
       )}
       {step === "Check" && check && (
         <>
+          <StepHeading>Check your understanding</StepHeading>
           <Check check={check} />
           <div className={actionsClass}>
             {nextLink}
@@ -162,20 +164,3 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
   );
 }
 
-function Check({ check }: { readonly check: NonNullable<ReaderAct["check"]> }) {
-  const [answer, setAnswer] = useState<number | null>(null);
-  return (
-    <>
-      <StepHeading>Check your understanding</StepHeading>
-      <ReaderQuestion question={check} chosen={answer} onAnswer={setAnswer} />
-      <p role="status" className="min-h-[2lh] max-w-3xl">
-        {answer !== null && (
-          <>
-            <b className="font-strong">{answer === check.right ? "Right." : "Try again."}</b>{" "}
-            {check.why[answer]}
-          </>
-        )}
-      </p>
-    </>
-  );
-}

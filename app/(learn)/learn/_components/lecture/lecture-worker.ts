@@ -1,3 +1,4 @@
+import { loadRuntimeForAct } from "@/app/_shared/replay/act-runtime";
 import { serve } from "@/app/_shared/worker/serve";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { Lesson } from "@/lib/teaching/lesson/schema";
@@ -12,7 +13,8 @@ export type PlaysResponse = Omit<RecordedAct, "run"> & { readonly acts: readonly
 /** A Worker serves one lecture, whose runs are asked for again in comparisons and in its conclusion. */
 const recordings = new Map<string, RecordedAct>();
 
-serve(({ lesson, plays }: PlaysRequest): PlaysResponse => {
+serve(async ({ lesson, plays }: PlaysRequest): Promise<PlaysResponse> => {
+  for (const play of plays) await loadRuntimeForAct(lesson.acts.find(({ id }) => id === play.id));
   const recorded = plays.map(({ id, option = 0, seed = 1 }) => {
     const key = `${id} ${option} ${seed}`;
     const recording = recordings.get(key) ?? recordAct(lesson, id, option, seed);

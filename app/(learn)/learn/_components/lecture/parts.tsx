@@ -1,13 +1,14 @@
-import { Fragment, type ReactNode } from "react";
+import { samePageHref } from "@/app/_shared/ui/page-links";
+import { Fragment, type ReactNode, useState } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { StillDiagram } from "@/app/_shared/mechanisms/still-diagram";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { mayMoveFocus } from "@/app/(learn)/_shared/ui/focus";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { SlideTerm } from "@/lib/protocol/lab/lesson";
-import type { ReaderAct } from "@/lib/teaching/lesson/reading";
-import type { Prediction } from "@/lib/teaching/lesson/schema";
-import { type Step, stepsOf } from "./path";
+import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/reading";
+import type { Prediction, Stop } from "@/lib/teaching/lesson/schema";
+import { type Step, stepsOf, nextAct } from "./path";
 
 export const mainActionClass = `${buttonClass("main", "large")} font-strong aria-disabled:opacity-50`;
 export const actionsClass = "flex flex-wrap items-center gap-3";
@@ -97,5 +98,46 @@ export function ReaderQuestion({ question, chosen, onAnswer }: QuestionProps) {
         </Button>
       ))}
     </fieldset>
+  );
+}
+
+type CheckProps = { readonly check: NonNullable<Stop["question"]>; readonly onRight?: () => void };
+
+export function Check({ check, onRight }: CheckProps) {
+  const [answer, setAnswer] = useState<number | null>(null);
+  function choose(index: number): void {
+    setAnswer(index);
+    if (index === check.right) onRight?.();
+  }
+  return (
+    <>
+      <ReaderQuestion question={check} chosen={answer} onAnswer={choose} />
+      <p role="status" className="min-h-[2lh] max-w-3xl">
+        {answer !== null && (
+          <>
+            <b className="font-strong">{answer === check.right ? "Right." : "Try again."}</b>{" "}
+            {check.why?.[answer]}
+          </>
+        )}
+      </p>
+    </>
+  );
+}
+
+type NextProps = {
+  readonly lecture: ReaderLecture;
+  readonly after: { readonly id: string };
+  readonly isMain: boolean;
+};
+
+export function NextLink({ lecture, after, isMain }: NextProps) {
+  const next = nextAct(lecture, after);
+  return (
+    <a
+      href={samePageHref(`#${next?.id ?? "conclusion"}`)}
+      className={isMain ? mainActionClass : buttonClass("plain", "large")}
+    >
+      Next: {next?.title ?? "Conclusion"}
+    </a>
   );
 }

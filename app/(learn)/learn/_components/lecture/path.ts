@@ -2,19 +2,28 @@
 
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/reading";
-import { actAfter } from "@/lib/teaching/lesson/upcoming";
+import { entryAfter, partOf, runningOrder } from "@/lib/teaching/lesson/running-order";
+import { currentActId } from "@/lib/teaching/lesson/acts/replacements";
 import type { ActFrame } from "@/lib/teaching/rehearsal/record";
 import type { ActPlay } from "./lecture-worker";
 
 /** The names that a class sees. The playback runs through both Break and See. */
 export type Step = "Choose" | "Predict" | "Break" | "See" | "Explain" | "Check";
 
-/** Undefined once only the conclusion is left. */
-export const actToResume = ({ acts }: ReaderLecture, finished: readonly string[]) =>
-  acts.find(({ id, optional }) => !optional && !finished.includes(id));
+/** The acts and questions that Next leads through. */
+export const defaultPathOf = (lecture: ReaderLecture) =>
+  runningOrder(lecture)
+    .filter(({ act }) => !act?.optional)
+    .map(partOf);
 
-export const nextAct = ({ acts }: ReaderLecture, act: ReaderAct) =>
-  acts[actAfter(acts, acts.indexOf(act), true)];
+/** Undefined once only the conclusion is left. */
+export const actToResume = (lecture: ReaderLecture, finished: readonly string[]) =>
+  defaultPathOf(lecture).find(({ id }) => !finished.includes(currentActId(id)));
+
+export function nextAct(lecture: ReaderLecture, { id }: { readonly id: string }) {
+  const next = entryAfter(runningOrder(lecture), id, true);
+  return next && partOf(next);
+}
 
 export function stepsOf({ choice, check }: ReaderAct): readonly [Step, ...Step[]] {
   return [choice ? "Choose" : "Predict", "Break", "See", "Explain", ...(check ? (["Check"] as const) : [])];

@@ -1,3 +1,5 @@
+import { RoutingChart } from "@/app/_shared/mechanisms/routing";
+import { ValueBoard } from "@/app/_shared/board/value-board";
 import { SiteBoard } from "@/app/_shared/board/board";
 import { LoadBars } from "@/app/_shared/mechanisms/load-bars";
 import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
@@ -22,6 +24,10 @@ type Props = {
 export function ActStage({ act, pod, flights, frameMs }: Props) {
   if (act.result === "load")
     return <LoadBars rows={loadRowsOf(liveLoadsOf(pod), simulatedNameOf)} className="text-base" />;
+  const { versions, routing } = pod.live ?? {};
+  if (versions) return <ValueBoard values={versions} nameOf={simulatedNameOf} />;
+  if (routing?.kind === "routing" && act.view === undefined)
+    return <RoutingChart data={routing} nameOf={simulatedNameOf} />;
   const sites = pod.view.members;
   // A frame is taken before the fault of the same millisecond, so that fault's messages must not show yet.
   const nowMs = pod.nowMs - 1;

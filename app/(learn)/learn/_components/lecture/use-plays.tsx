@@ -17,9 +17,12 @@ export function usePlays(
     plays: readonly ActPlay[];
     result: Result<PlaysResponse, string>;
   }>();
-  // The Worker answers in order, so an earlier request cannot overwrite a later one.
   useEffect(() => {
-    void worker.request({ lesson, plays }).then((result) => setLatest({ plays, result }));
+    let isCurrent = true;
+    void worker.request({ lesson, plays }).then((result) => isCurrent && setLatest({ plays, result }));
+    return () => {
+      isCurrent = false;
+    };
   }, [lesson, plays]);
   if (latest?.plays !== plays) return { fallback: <p role="status">Simulating…</p> };
   const { result } = latest;

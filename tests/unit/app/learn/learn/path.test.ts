@@ -10,8 +10,8 @@ import {
   stopFrom,
 } from "@/app/(learn)/learn/_components/lecture/path";
 import { must } from "@/lib/kernel/assert";
-import { readerLectures } from "@/lib/teaching/lesson/reading";
 import { actsAfter, recordAct } from "@/lib/teaching/rehearsal/record";
+import { readerLectures } from "@/tests/support/reader-lessons";
 
 const lecture = must(readerLectures[0], "lecture 1");
 const act = (id: string) =>

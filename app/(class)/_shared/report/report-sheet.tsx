@@ -65,9 +65,10 @@ export function ReportSheet({
   /** The reader's own city; null until chosen. */
   readonly mine: SiteId | null;
   readonly onSelectCity: (site: SiteId) => void;
-  /** Toolbar, hidden in print. */
+  /** Toolbar, hidden in print. Null in a take-home file, which outlives the lab and has its own homework. */
   readonly actions: ReactNode;
 }) {
+  const isKept = actions === null;
   const acts = report.acts.filter(isPlayed);
   const runs = runsIn(report);
   const counted = runs.map((act) => ({ ...act, result: classResultOf(act) }));
@@ -137,15 +138,17 @@ export function ReportSheet({
           <AnsweredQuestions questions={report.questions} />
         </ReportSection>
       )}
-      {acts.length > 0 && (
+      {acts.length > 0 && !isKept && (
         <ReportSection title="Challenges to try next">
           <SuggestedChallenges acts={acts} />
         </ReportSection>
       )}
-      <p className="mt-10 text-muted">
-        This page is kept until {formatExpiry(report.expiresAt)}. Then the lab and everything in it are
-        deleted.
-      </p>
+      {!isKept && (
+        <p data-live className="mt-10 text-muted">
+          This page is kept until {formatExpiry(report.expiresAt)}. Then the lab and everything in it are
+          deleted.
+        </p>
+      )}
     </main>
   );
 }

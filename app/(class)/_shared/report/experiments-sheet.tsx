@@ -24,9 +24,7 @@ export function ExperimentsSheet({
           <h1 className="text-[2.5rem] leading-tight font-strong tracking-[-0.03em]">
             What your class broke
           </h1>
-          <p className="text-muted">
-            {title || code}, {dateOf(beganAt)}
-          </p>
+          <p className="text-muted">{[title || code, dateOf(beganAt)].filter(Boolean).join(", ")}</p>
         </div>
         {actions}
       </header>
@@ -58,9 +56,11 @@ export function ExperimentsSheet({
           </section>
         );
       })}
-      <p data-live className="text-muted print:hidden">
-        This link works until {dateOf(expiresAt)}, or until the lab is ended.
-      </p>
+      {actions && (
+        <p data-live className="text-muted print:hidden">
+          This link works until {dateOf(expiresAt)}, or until the lab is ended.
+        </p>
+      )}
     </main>
   );
 }
