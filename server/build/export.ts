@@ -1,4 +1,3 @@
-import { singleFiles } from "../http/one-file";
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, posix } from "node:path";
@@ -12,6 +11,7 @@ import { briefs } from "../../lib/teaching/challenge/design/briefs/all";
 import { bundledLessons } from "../../lib/teaching/lesson/bundled/all";
 import { outageStrips } from "../../lib/teaching/lesson/outage-strips";
 import { outages } from "../../lib/teaching/lesson/outages/all";
+import { singleFiles } from "../http/one-file";
 import { root } from "../place";
 import { bundlePages, chunksFor, commonBuildOptions, definesFor, styles, writeFonts } from "./bundle";
 import { replaceExport } from "./export-folder";

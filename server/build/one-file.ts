@@ -23,7 +23,9 @@ async function programOf(entry: string): Promise<string> {
   const page = await bundle({ entryPoints: [`app/_build/static/${entry}.tsx`], plugins: [plugin] });
   const starts = [...workers]
     .sort()
-    .map((path) => `if (self.worker === ${JSON.stringify(basename(path))}) require(${JSON.stringify(path)});`);
+    .map(
+      (path) => `if (self.worker === ${JSON.stringify(basename(path))}) require(${JSON.stringify(path)});`,
+    );
   const shared = await bundle({ stdin: { contents: starts.join(""), resolveDir: root } });
   return `const workerUrls = {};
 const workerUrl = (name) => workerUrls[name] ??= URL.createObjectURL(

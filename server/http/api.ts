@@ -165,7 +165,9 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     {
       method: "GET",
       path: "/api/labs/:code/lesson",
-      handle: withKey((lab, { response }) => sendJson(response, 200, { lesson: lab.state().class?.lesson ?? null })),
+      handle: withKey((lab, { response }) =>
+        sendJson(response, 200, { lesson: lab.state().class?.lesson ?? null }),
+      ),
     },
     { method: "POST", path: "/api/labs/:code/command", handle: withKey(command) },
     { method: "GET", path: "/api/labs/:code/student-text", handle: withKey(asReport(sendStudentText)) },

@@ -20,7 +20,8 @@ export const singleFileRoutes = singleFiles.map(
     path,
     async handle({ response }) {
       const page = await readFile(file).catch(() => null);
-      if (page === null) return sendError(response, apiError("UNAVAILABLE", "The pages have not been built."));
+      if (page === null)
+        return sendError(response, apiError("UNAVAILABLE", "The pages have not been built."));
       response.writeHead(200, {
         "Content-Type": "application/octet-stream",
         "Content-Disposition": 'attachment; filename="faultline.html"',

@@ -14,6 +14,8 @@ export type FirefoxPage = {
 };
 export type Firefox = {
   readonly open: (url: string) => Promise<FirefoxPage>;
+  /** The folder in which it saves files. */
+  readonly downloads: string;
   readonly close: () => void;
 };
 
@@ -38,7 +40,14 @@ export function findFirefox(): string | null {
 /** Drives a stock Firefox over WebDriver BiDi, because Playwright supports only its own patched build. */
 export async function startFirefox(program: string): Promise<Firefox> {
   const profile = mkdtempSync(join(tmpdir(), "faultline-firefox-"));
-  writeFileSync(join(profile, "user.js"), 'user_pref("media.peerconnection.ice.loopback", true);\n');
+  const downloads = mkdtempSync(join(profile, "downloads-"));
+  const preferences = {
+    "media.peerconnection.ice.loopback": true,
+    "browser.download.folderList": 2,
+    "browser.download.dir": downloads,
+  };
+  const lines = Object.entries(preferences).map((pair) => `user_pref(${JSON.stringify(pair).slice(1, -1)});`);
+  writeFileSync(join(profile, "user.js"), lines.join("\n"));
   const args = [
     "--headless",
     "--no-remote",
@@ -97,6 +106,7 @@ export async function startFirefox(program: string): Promise<Firefox> {
 
   return {
     open,
+    downloads,
     close() {
       socket.close();
       child.once("exit", () => rmSync(profile, { recursive: true, force: true }));

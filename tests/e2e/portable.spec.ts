@@ -107,6 +107,7 @@ async function teachForAWeek(system: System, context: BrowserContext): Promise<s
     await using server = await serve(system, folder);
     expect(await openEveryPage(context, server)).toEqual([]);
     await failOverAndMerge(await context.newPage(), server.origin);
+    expect((await fetch(`${server.origin}/challenges/take-home.html`)).ok).toBe(true);
     const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
     const headers = { Authorization: `Bearer ${lab.key}`, "content-type": "application/json" };
     const call = (path: string, body?: object) =>

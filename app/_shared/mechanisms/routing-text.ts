@@ -59,7 +59,7 @@ function describeRouter(routing: Routing, nameOf: NameOf): string {
 function describeClients(routing: Routing, nameOf: NameOf): string {
   const { router, clients, counter } = routing;
   if (counter?.missingInClass)
-    return `The class’s counters lack ${formatCount(counter.missingInClass, "saved vote")}.`;
+    return `The counters lack ${formatCount(counter.missingInClass, "saved vote")}.`;
   if (counter) return "Every saved vote is counted.";
   const behind = leftBehindIn(routing);
   const old = namesOf([...new Set(behind.flatMap(({ site }) => site ?? []))], nameOf);

@@ -1,6 +1,6 @@
 /** The wording of the verbs that clients and operators perform, which neither inject nor repair a fault. */
 
-import { listOf } from "../../protocol/format";
+import { capitalise, listOf } from "../../protocol/format";
 import { sentenceKey } from "../../protocol/lab/sentence";
 import type { Verb } from "../../protocol/verb";
 import type { FaultName } from "./fault";
@@ -20,6 +20,9 @@ export const actions: { readonly [Name in Exclude<Verb["do"], FaultName>]: Wordi
       const isAtCity = site !== "route" && !isPlaceholder(site);
       if (isAtCity && op.f === "put" && typeof op.value !== "object")
         return `Set the ${op.key} to ${op.value} at ${name(site)}`;
+      if (isAtCity && (op.f === "add" || op.f === "remove") && typeof op.value === "string")
+        return `${capitalise(op.f)} “${op.value}” at ${name(site)}`;
+      if (isAtCity && op.f === "get") return `Read the ${op.key} at ${name(site)}`;
       return isAtCity && op.f === "increment" ? `Vote at ${name(site)}` : "Send a client request";
     },
     clause({ site, op }, name) {

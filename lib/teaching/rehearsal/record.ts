@@ -1,6 +1,5 @@
 /** Records an act for a reader, who plays it back and causes each fault with a button. */
 
-import { citiesWantedFor } from "../lesson/formation";
 import { findWording } from "../../cluster/faults/describe";
 import type { Flight } from "../../cluster/runtime/flights";
 import { assert, must } from "../../kernel/assert";
@@ -8,6 +7,7 @@ import { listOf, nodeName } from "../../protocol/format";
 import type { ActSnapshot } from "../../protocol/lab/lesson";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Verb } from "../../protocol/verb";
+import { citiesWantedFor } from "../lesson/formation";
 import type { Lesson } from "../lesson/schema";
 import { lessonSnapshot } from "../lesson/snapshot";
 import type { ActRun } from "../lesson/state";

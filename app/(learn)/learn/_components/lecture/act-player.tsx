@@ -7,8 +7,8 @@ import {
   actionsClass,
   Check,
   Definition,
-  NextLink,
   mainActionClass,
+  NextLink,
   Prose,
   ReaderQuestion,
   StepHeading,
@@ -114,9 +114,12 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
       )}
       {step === "Break" && played && (
         <ActPlayback act={act} frames={played.frames} flights={played.flights} back={back} onEnd={explain}>
-          {question && (<>
-          {question.ask} You {choice ? "chose" : "predicted"}:{" "}
-          <b className="font-strong text-text">{question.answers[answer]}</b></>)}
+          {question && (
+            <>
+              {question.ask} You {choice ? "chose" : "predicted"}:{" "}
+              <b className="font-strong text-text">{question.answers[answer]}</b>
+            </>
+          )}
         </ActPlayback>
       )}
       {step === "Explain" && played && isPlayed(shown) && (
@@ -163,4 +166,3 @@ export function ActPlayer({ lecture, act, onFinish }: Props) {
     </>
   );
 }
-

@@ -1,20 +1,28 @@
 "use client";
-import type { ReaderLecture } from "@/lib/teaching/lesson/reading";
-import { partOf, runningOrder } from "@/lib/teaching/lesson/running-order";
-import { conclusionTablesOf, measuredHeading } from "@/lib/teaching/lesson/conclusion";
-import { type MouseEvent, useEffect, useMemo, useState, useSyncExternalStore, type ComponentProps, Fragment } from "react";
+import {
+  type ComponentProps,
+  Fragment,
+  type MouseEvent,
+  useEffect,
+  useMemo,
+  useState,
+  useSyncExternalStore,
+} from "react";
 import { watchStorage } from "@/app/_shared/drafts/watch-storage";
 import { SummaryTable } from "@/app/_shared/results/summary-table";
 import { buttonClass } from "@/app/_shared/ui/button";
-import { lectureHref, pageHref, isSingleFile, pageAddress, samePageHref } from "@/app/_shared/ui/page-links";
+import { isSingleFile, lectureHref, pageAddress, pageHref, samePageHref } from "@/app/_shared/ui/page-links";
 import { trimLink } from "@/app/_shared/ui/trim-link";
 import { finishedActs, saveFinishedAct } from "@/app/(learn)/_shared/drafts/finished-acts";
 import { LazyKeepProgress } from "@/app/(learn)/_shared/progress/lazy-keep-progress";
 import { citedActsOf } from "@/lib/protocol/lab/summary";
 import { currentActId } from "@/lib/teaching/lesson/acts/replacements";
+import { conclusionTablesOf, measuredHeading } from "@/lib/teaching/lesson/conclusion";
+import type { ReaderLecture } from "@/lib/teaching/lesson/reading";
+import { partOf, runningOrder } from "@/lib/teaching/lesson/running-order";
 import { ActPlayer } from "./act-player";
 import type { LectureContent } from "./content";
-import { actionsClass, mainActionClass, Prose, StepHeading, Check, NextLink } from "./parts";
+import { actionsClass, Check, mainActionClass, NextLink, Prose, StepHeading } from "./parts";
 import { actToResume, defaultPathOf } from "./path";
 import { usePlays } from "./use-plays";
 
@@ -119,7 +127,11 @@ function ExerciseAct({ lecture, act, onFinish }: ComponentProps<typeof ActPlayer
         here.
       </p>
       <div className={actionsClass}>
-        <a href={`${pageHref("merge")}?exercise=${act.task.exercise}`} className={mainActionClass} onClick={onFinish}>
+        <a
+          href={`${pageHref("merge")}?exercise=${act.task.exercise}`}
+          className={mainActionClass}
+          onClick={onFinish}
+        >
           Open the exercise
         </a>
         <NextLink lecture={lecture} after={act} isMain={false} />
@@ -160,7 +172,10 @@ function Conclusion({ lecture, course, challenges }: LectureContent) {
         ))}
       </div>
       {!isSingleFile && (
-        <a href={next ? lectureHref(next.id) : pageHref("challenges")} className={`${mainActionClass} mt-4 w-fit`}>
+        <a
+          href={next ? lectureHref(next.id) : pageHref("challenges")}
+          className={`${mainActionClass} mt-4 w-fit`}
+        >
           {next ? `Next: ${next.name}` : "See all the challenges"}
         </a>
       )}
@@ -168,7 +183,12 @@ function Conclusion({ lecture, course, challenges }: LectureContent) {
   );
 }
 
-function Contents({ lecture, course, place, finished }: LectureContent & Finished & { readonly place: string }) {
+function Contents({
+  lecture,
+  course,
+  place,
+  finished,
+}: LectureContent & Finished & { readonly place: string }) {
   const places = [
     ...runningOrder(lecture).map((entry) => ({ optional: false, ...partOf(entry) })),
     { id: "conclusion", title: "Conclusion", optional: false },
@@ -183,7 +203,10 @@ function Contents({ lecture, course, place, finished }: LectureContent & Finishe
       )}
       {lessons.map((each) => (
         <div key={each.id} className="grid">
-          <a href={each.id ? lectureHref(each.id) : samePageHref("#")} className="py-2 font-strong hover:underline">
+          <a
+            href={each.id ? lectureHref(each.id) : samePageHref("#")}
+            className="py-2 font-strong hover:underline"
+          >
             {each.name}
           </a>
           {each.name === lecture.name &&

@@ -1,14 +1,14 @@
-import { samePageHref } from "@/app/_shared/ui/page-links";
 import { Fragment, type ReactNode, useState } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { StillDiagram } from "@/app/_shared/mechanisms/still-diagram";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
+import { samePageHref } from "@/app/_shared/ui/page-links";
 import { mayMoveFocus } from "@/app/(learn)/_shared/ui/focus";
 import { displayedAnswers } from "@/lib/protocol/lab/answer-order";
 import type { SlideTerm } from "@/lib/protocol/lab/lesson";
 import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/reading";
 import type { Prediction, Stop } from "@/lib/teaching/lesson/schema";
-import { type Step, stepsOf, nextAct } from "./path";
+import { nextAct, type Step, stepsOf } from "./path";
 
 export const mainActionClass = `${buttonClass("main", "large")} font-strong aria-disabled:opacity-50`;
 export const actionsClass = "flex flex-wrap items-center gap-3";

@@ -1,9 +1,9 @@
 /** A reader's path through a lecture: its acts, each act's steps, and the frames at which its playback waits. */
 
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
+import { currentActId } from "@/lib/teaching/lesson/acts/replacements";
 import type { ReaderAct, ReaderLecture } from "@/lib/teaching/lesson/reading";
 import { entryAfter, partOf, runningOrder } from "@/lib/teaching/lesson/running-order";
-import { currentActId } from "@/lib/teaching/lesson/acts/replacements";
 import type { ActFrame } from "@/lib/teaching/rehearsal/record";
 import type { ActPlay } from "./lecture-worker";
 

@@ -1,8 +1,8 @@
-import { RoutingChart } from "@/app/_shared/mechanisms/routing";
-import { ValueBoard } from "@/app/_shared/board/value-board";
 import { SiteBoard } from "@/app/_shared/board/board";
+import { ValueBoard } from "@/app/_shared/board/value-board";
 import { LoadBars } from "@/app/_shared/mechanisms/load-bars";
 import { liveLoadsOf, loadRowsOf } from "@/app/_shared/mechanisms/load-rows";
+import { RoutingChart } from "@/app/_shared/mechanisms/routing";
 import { besideBoard } from "@/app/_shared/messages/routes";
 import { Timers } from "@/app/_shared/messages/timers";
 import { Wires } from "@/app/_shared/messages/wires";
