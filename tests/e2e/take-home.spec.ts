@@ -50,7 +50,7 @@ test.beforeAll(async ({ browser }) => {
   await command(server, lab, { do: "act", id: "mine" });
   const teacher = await browser.newPage();
   await teacher.goto(`${server.origin}/console/${lab.code}#${lab.key}`);
-  for (const step of ["Show the answer", "Finish"])
+  for (const step of ["Show the answer", "End the lesson"])
     await nextButton(teacher).filter({ hasText: step }).click();
   await button(teacher, "Download the take-home file").click();
   const dialog = teacher.getByRole("dialog");
