@@ -109,7 +109,7 @@ test("[L42] an act's scripted writes are counted, and the traffic beside them is
 });
 
 test("[L42] traffic that the class only watches is called clients", () => {
-  const { result, shown } = rehearse("leader-dies", watching);
+  const { result, shown } = rehearse("leader-dies", (act) => ({ ...watching(act), picture: "logs" }));
   expect(shown.headline).toContain(`${result.writes.lost} saved client writes are gone.`);
   expect(shown.mechanism).toMatchObject({ missed: result.writes.lost });
 });

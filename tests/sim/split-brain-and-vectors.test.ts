@@ -9,7 +9,8 @@ import { playAct } from "../../lib/teaching/rehearsal/play";
 
 const splitBrain = must(lessonNamed("split-brain"), "the split-brain lesson");
 const clocks = must(lessonNamed("clocks"), "the clocks lesson");
-const vectors = must(clocks.acts[3], "the act on version vectors");
+const vectorsAt = clocks.acts.findIndex(({ id }) => id === "version-vectors");
+const vectors = must(clocks.acts[vectorsAt], "the act on version vectors");
 
 /** Plays an act, and checks its own expectations and the answer to its question. */
 function play(lesson: Lesson, index: number, students: number) {
@@ -19,6 +20,12 @@ function play(lesson: Lesson, index: number, students: number) {
   expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
   expect([report.result.verdict.truth]).toEqual(expectedAnswers(must(lesson.acts[index], "the act")));
   return report;
+}
+
+/** Each version's value, and then its counters. */
+function drawnVersionsOf({ notes: { mechanism } }: ReturnType<typeof play>["result"]) {
+  const versions = mechanism?.kind === "values" ? mechanism.versions : [];
+  return versions.map(({ items, vector = [] }) => [items[0]?.value, ...vector.map(({ count }) => count)]);
 }
 
 describe.each([2, 3, 12, 40])("with %i students", (students) => {
@@ -33,16 +40,14 @@ describe.each([2, 3, 12, 40])("with %i students", (students) => {
   });
 
   test("version vectors replace the old price and keep both concurrent prices at every site", () => {
-    const { final, result } = play(clocks, 3, students);
+    const { final, result } = play(clocks, vectorsAt, students);
     const prices = Object.values(final).map(({ keys }) => siblingValuesOf(keys.price)?.toSorted());
-    expect(prices).toEqual(Array(students).fill([12, 15]));
-    expect(result.notes.mechanism).toMatchObject({
-      vectors: { ancestor: { value: 10, vector: [1, 0] } },
-      versions: [
-        { value: 12, vector: [2, 0] },
-        { value: 15, vector: [1, 1] },
-      ],
-    });
+    expect(prices).toEqual(Array(Math.min(students, vectors.cities ?? students)).fill([12, 15]));
+    expect(drawnVersionsOf(result)).toEqual([
+      [10, 1, 0],
+      [12, 2, 0],
+      [15, 1, 1],
+    ]);
   });
 });
 
@@ -50,5 +55,5 @@ test("without the partition, the price changes are not concurrent", () => {
   const act = { ...vectors, break: vectors.break.filter((step) => step.do !== "partition") };
   const { final, result } = play({ ...clocks, acts: [act] }, 0, 3);
   expect(Object.values(final).map(({ keys }) => keys.price)).toEqual([15, 15, 15]);
-  expect(result.notes.mechanism ?? {}).not.toHaveProperty("vectors");
+  expect(result.notes.mechanism?.kind === "values" && result.notes.mechanism.merged?.length).not.toBe(2);
 });
