@@ -87,7 +87,7 @@ type SeatBase = {
   readonly stopAnswers?: PrivateSeatState["stopAnswers"];
   readonly roomSide?: PrivateSeatState["roomSide"];
   readonly host?: PrivateSeatState["host"];
-  readonly score?: PrivateSeatState["score"];
+  readonly predictions?: PrivateSeatState["predictions"];
   readonly sideTotals?: PrivateSeatState["sideTotals"];
   readonly serving?: PrivateSeatState["serving"];
   /** Largest first. */

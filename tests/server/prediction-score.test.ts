@@ -45,7 +45,14 @@ async function play(lab: OpenLab): Promise<void> {
 
 test("at the end, each phone counts its own marked predictions, across a reload and a restart", async () => {
   const views = await inOpenLab({ lesson, students: 5 }, async (lab) => {
-    const scores = () => lab.views().map(({ score }) => score && `${score.right}/${score.marked}`);
+    const scores = () =>
+      lab
+        .views()
+        .map(({ predictions }) =>
+          predictions
+            ?.map(({ answer, truth }) => (truth === null ? "?" : answer === truth ? "✓" : "✗"))
+            .join(""),
+        );
     await lab.command({ do: "act", id: "a" });
     await predict(lab, [1, 0, 0, null, null]);
     await play(lab);
@@ -71,7 +78,7 @@ test("at the end, each phone counts its own marked predictions, across a reload 
     await lab.command({ do: "next" }, 3000);
     expect(scores()).toEqual(Array(5).fill(undefined));
     await lab.command({ do: "skip" });
-    const expected = ["3/3", "1/2", "0/2", "0/1", undefined];
+    const expected = ["✓✓✓", "✗✓", "✗✗", "✗", undefined];
     expect(scores()).toEqual(expected);
 
     lab.phone(1).close(true);

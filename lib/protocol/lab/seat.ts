@@ -129,6 +129,14 @@ export function isLostToClock(why: LossReason): boolean {
   return why.kind === "overwritten" && why.theirsMs < why.mineMs && why.aheadMs >= negligibleMs;
 }
 
+/** A student's `answer` to a question, and the right one. `truth` is null if the run marked no answer. */
+export const ownPredictionSchema = z.object({
+  ask: z.string(),
+  answer: z.string(),
+  truth: z.nullable(z.string()),
+});
+export type OwnPrediction = z.infer<typeof ownPredictionSchema>;
+
 /** The state that the server sends to one seat only. */
 export const privateSeatStateSchema = z.object({
   /** The seat's prediction for the current act, or null. While a second vote is open, only that vote. */
@@ -139,8 +147,8 @@ export const privateSeatStateSchema = z.object({
   predicted: z.optional(z.record(z.string(), z.int())),
   /** Its answers to the questions at a lesson's stops, by the stop's id. */
   stopAnswers: z.optional(z.record(z.string(), z.int())),
-  /** Once the lesson is over: how many of its predictions were marked, if any, and how many as right. */
-  score: z.optional(z.object({ right: z.int(), marked: z.int() })),
+  /** Once the lesson is over: its predictions, if it made any. */
+  predictions: z.optional(z.array(ownPredictionSchema)),
   /** The seat's latest attempt at the current merge exercise. */
   tried: z.optional(mergeAttemptSchema),
   lost: z.array(lostWriteSchema).check(z.maxLength(maxReportedLosses)),

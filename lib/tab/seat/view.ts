@@ -106,7 +106,7 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     stopAnswers: feed.privateState().stopAnswers,
     roomSide: feed.privateState().roomSide,
     host: feed.privateState().host,
-    score: feed.privateState().score,
+    predictions: feed.privateState().predictions,
     sideTotals: feed.privateState().sideTotals,
     serving: feed.privateState().serving,
     lossCauses: feed.privateState().causes ?? [],

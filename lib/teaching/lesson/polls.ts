@@ -118,15 +118,15 @@ export function openSecondVote(lesson: Lesson, state: LessonState): Result<Lesso
   return ok({ ...withVotes(polled, "revote", votesIn(polled, "revote") ?? {}), slide: null });
 }
 
-/** Whether each of a seat's marked predictions was right. Like the report, it judges a poll by its last result. */
-export function markedPredictionsOf(lesson: Lesson, state: LessonState, seat: string): boolean[] {
+/** Each question with a seat's answer, if any. Like the report, it judges a poll by its last result. */
+export function predictionsOf(lesson: Lesson, state: LessonState, seat: string) {
   const played = runsOf(state).flatMap((run) => (run.result && polledIn(lesson, state, run)) ?? []);
   const latest = new Map(played.map((polled) => [keyOf(polled, "prediction"), polled]));
-  return [...latest.values()].flatMap((polled) => {
-    const own = votesIn(polled, "revote")?.[seat] ?? votesIn(polled, "prediction")?.[seat];
-    const truth = polled.run.result?.verdict.truth;
-    return own === undefined || truth == null ? [] : own === truth;
-  });
+  return [...latest.values()].map((polled) => ({
+    question: polled.act.predict,
+    own: votesIn(polled, "revote")?.[seat] ?? votesIn(polled, "prediction")?.[seat],
+    truth: polled.run.result?.verdict.truth,
+  }));
 }
 
 /** A seat's votes in the act on screen. */

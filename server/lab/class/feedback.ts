@@ -24,8 +24,8 @@ import {
   seatsOf,
 } from "../state";
 import { isRebuilding, servingSiteOf } from "./client-home";
+import { ownPredictionsOf } from "./own-predictions";
 import type { PastActs } from "./past-acts";
-import { scoreOf } from "./score";
 import { sideTotalsIn } from "./side-totals";
 
 /** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
@@ -184,7 +184,7 @@ export function createFeedbackTracker(options: {
       return {
         ...votesOfSeat(polled, seatId),
         ...(classState && stopAnswersOf(classState.lesson, classState.lessonState, seatId)),
-        ...scoreOf(state(), seatId),
+        ...ownPredictionsOf(state(), seatId),
         ...(tried && { tried }),
         ...(predicted.length > 0 && { predicted: Object.fromEntries(predicted) }),
         ...(losses?.get(seatId) ?? noLosses),

@@ -58,7 +58,7 @@ export function ExperimentsSheet({
       })}
       {actions && (
         <p data-live className="text-muted print:hidden">
-          This link works until {dateOf(expiresAt)}, or until the lab is ended.
+          The server deletes this report on {dateOf(expiresAt)}, or when the lab is ended.
         </p>
       )}
     </main>

@@ -9,8 +9,10 @@ import { cityWritesOf, classResultOf } from "@/lib/analysis/results/class-result
 import { formatCount, lossWords } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import type { OwnPrediction } from "@/lib/protocol/lab/seat";
 import { Attempts } from "./attempts";
 import { LostWritesByCity } from "./lost-writes";
+import { OwnPredictions } from "./own-predictions";
 import { RiftEdge } from "./rift-edge";
 import { runsInOrder } from "./runs";
 import { AnsweredQuestions, Scores } from "./scores";
@@ -58,12 +60,15 @@ const unitOf = (acts: ClassReport["acts"]) => (acts.every(({ does }) => does ===
 export function ReportSheet({
   report,
   mine,
+  predictions = [],
   onSelectCity,
   actions,
 }: {
   readonly report: ClassReport;
   /** The reader's own city; null until chosen. */
   readonly mine: SiteId | null;
+  /** The reader's own, which only their tab knows. */
+  readonly predictions?: readonly OwnPrediction[];
   readonly onSelectCity: (site: SiteId) => void;
   /** Toolbar, hidden in print. Null in a take-home file, which outlives the lab and has its own homework. */
   readonly actions: ReactNode;
@@ -106,6 +111,11 @@ export function ReportSheet({
       {acts.length === 0 && (
         <p className="text-xl">No act has finished yet. Come back after the first one.</p>
       )}
+      {predictions.length > 0 && (
+        <ReportSection title="Your predictions">
+          <OwnPredictions predictions={predictions} />
+        </ReportSection>
+      )}
       {(acts.length > 0 || report.whatIf) && (
         <ReportSection title="What most predicted, and what happened" aside="who was right">
           <ActsTable whatIf={report.whatIf} acts={runs} nameOf={nameOf} />
@@ -144,9 +154,8 @@ export function ReportSheet({
         </ReportSection>
       )}
       {!isKept && (
-        <p data-live className="mt-10 text-muted">
-          This page is kept until {formatExpiry(report.expiresAt)}. Then the lab and everything in it are
-          deleted.
+        <p data-live className="mt-10 text-muted print:hidden">
+          The server deletes this report, and the rest of the lab, on {formatExpiry(report.expiresAt)}.
         </p>
       )}
     </main>

@@ -22,7 +22,11 @@ export function SuggestedChallenges({ acts }: Pick<ClassReport, "acts">) {
           </li>
         ))}
       </ul>
-      <a href={listHref(ids)} className={`inline-block py-2 text-words print:hidden ${linkClass}`}>
+      <a
+        data-only-link
+        href={listHref(ids)}
+        className={`inline-block py-2 text-words print:hidden ${linkClass}`}
+      >
         Open these as a homework set
       </a>
     </>

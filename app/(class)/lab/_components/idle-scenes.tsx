@@ -1,7 +1,9 @@
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect } from "react";
+import { useTemporaryAddress } from "@/app/_shared/homework/use-temporary-address";
 import { MainButton, MainLink } from "@/app/_shared/phone/buttons";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
+import { describeScore, keepOwnPredictions } from "@/app/(class)/_shared/results/own-predictions";
 import { formatCount } from "@/lib/protocol/format";
 import type { ShownResult } from "@/lib/protocol/lab/projector";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
@@ -110,7 +112,12 @@ export function Lobby({ seat, view }: { readonly seat: Seat; readonly view: Runn
   const bots = present.filter(({ isBot }) => isBot).length;
   return (
     <Frame
-      header={<CityHeader city={<AuthoredText>{view.lab.title || "Faultline"}</AuthoredText>} mark={null} />}
+      header={
+        <CityHeader
+          city={<AuthoredText>{(view.snapshot ?? view.lab).title || "Faultline"}</AuthoredText>}
+          mark={null}
+        />
+      }
       top={
         <>
           <svg
@@ -149,23 +156,20 @@ export function Lobby({ seat, view }: { readonly seat: Seat; readonly view: Runn
   );
 }
 
-function describeScore({ right, marked }: NonNullable<RunningSeat["score"]>): string {
-  if (marked === 1) return `Your prediction was ${right === 1 ? "right" : "wrong"}.`;
-  return `${right || "None"} of your ${marked} predictions ${right > 1 ? "were" : "was"} right.`;
-}
-
 /** Links to the class report after the last act. */
 export function LessonOver({ view }: { readonly view: RunningSeat }) {
   const { opening, conclusion } = view.snapshot?.lesson ?? {};
+  const { lab, site, predictions } = view;
+  const score = describeScore(predictions ?? []);
+  const isTemporary = useTemporaryAddress();
+  useEffect(() => keepOwnPredictions(lab.code, site, predictions ?? []), [lab.code, site, predictions]);
   return (
     <Frame
       header={<CityHeader city={view.city} mark={null} />}
       top={
         <>
           <Headline>Lesson complete.</Headline>
-          {view.score && (
-            <p className="mt-4 text-action leading-tight font-[650]">{describeScore(view.score)}</p>
-          )}
+          {score && <p className="mt-4 text-action leading-tight font-[650]">{score}</p>}
           {conclusion && (
             <Subtext className="font-strong">
               <AuthoredText>{[opening, conclusion].join(" ")}</AuthoredText>
@@ -173,7 +177,7 @@ export function LessonOver({ view }: { readonly view: RunningSeat }) {
           )}
           <Subtext>
             See what you broke, what it cost, and what happened to {sharesCity(view) ? "your site’s" : "your"}{" "}
-            writes.
+            writes.{isTemporary && " Save a copy before you leave: this address may not work after class."}
           </Subtext>
         </>
       }
@@ -181,7 +185,7 @@ export function LessonOver({ view }: { readonly view: RunningSeat }) {
       <MainLink
         href={`/report/${view.lab.code}#${view.snapshot?.lesson?.reportToken ?? ""}&city=${view.site}`}
       >
-        Open the report
+        {isTemporary ? "Open the report to save it" : "Open the report"}
       </MainLink>
     </Frame>
   );

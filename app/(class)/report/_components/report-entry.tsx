@@ -1,5 +1,6 @@
 "use client";
 import { useEffect, useRef, useState } from "react";
+import { useTemporaryAddress } from "@/app/_shared/homework/use-temporary-address";
 import { LabUnavailable, RetryActions } from "@/app/_shared/lab/lab-ended";
 import { readReport } from "@/app/_shared/lab/records";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
@@ -11,22 +12,29 @@ import { ExperimentsSheet } from "@/app/(class)/_shared/report/experiments-sheet
 import { csvOf } from "@/app/(class)/_shared/report/report-csv";
 import { ReportSheet } from "@/app/(class)/_shared/report/report-sheet";
 import { toStandaloneHtml } from "@/app/(class)/_shared/report/saved-report";
+import { keptOwnPredictions } from "@/app/(class)/_shared/results/own-predictions";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ApiError } from "@/lib/protocol/lab/api-error";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ExperimentsReport } from "@/lib/protocol/lab/experiment";
+import type { OwnPrediction } from "@/lib/protocol/lab/seat";
 
 /** Loads and shows the class report. The URL fragment holds the access token and, optionally, the reader's city. */
 export function ReportEntry({ code }: { readonly code: string }) {
   const [report, setReport] = useState<ClassReport | ExperimentsReport | ApiError | null>(null);
   const [ownSite, setOwnSite] = useState<SiteId | null>(null);
+  const [predictions, setPredictions] = useState<readonly OwnPrediction[]>([]);
+  const isTemporary = useTemporaryAddress();
   const [token, setToken] = useState("");
   const sheet = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const [linkToken = "", rest] = trimLink(location.hash).slice(1).split("&", 2);
     setToken(linkToken);
     const city = new URLSearchParams(rest).get("city");
-    if (city !== null) setOwnSite(city as SiteId);
+    if (city !== null) {
+      setOwnSite(city as SiteId);
+      setPredictions(keptOwnPredictions(code, city));
+    }
     void readReport(code, linkToken).then((read) => setReport(read.ok ? read.value : read.error));
   }, [code]);
 
@@ -73,14 +81,38 @@ export function ReportEntry({ code }: { readonly code: string }) {
   );
   return (
     <div ref={sheet}>
+      {isTemporary && <SavePrompt onSave={save} />}
       {"experiments" in report ? (
         <ExperimentsSheet report={report} actions={actions} />
       ) : (
         <LessonLanguage lang={report.lang}>
-          <ReportSheet report={report} mine={ownSite} onSelectCity={setOwnSite} actions={actions} />
+          <ReportSheet
+            report={report}
+            mine={ownSite}
+            predictions={predictions}
+            onSelectCity={setOwnSite}
+            actions={actions}
+          />
         </LessonLanguage>
       )}
     </div>
+  );
+}
+
+function SavePrompt({ onSave }: { readonly onSave: () => void }) {
+  return (
+    <aside
+      data-live
+      className="mx-auto flex max-w-[85.4rem] flex-wrap items-center gap-x-6 gap-y-3 bg-surface px-6 py-4 text-words sheet:px-[6.4rem] print:hidden"
+    >
+      <p className="grow basis-64">
+        <b className="font-strong">This address may not work after class.</b> A saved copy opens without a
+        connection.
+      </p>
+      <Button tone="main" size="large" className="max-sm:w-full" onClick={onSave}>
+        Save this report
+      </Button>
+    </aside>
   );
 }
 

@@ -7,6 +7,7 @@ import type { LessonSnapshot, SlideTerm } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Summary } from "@/lib/protocol/lab/summary";
 import { ActFooter, ProjectorFrame } from "./projector-frame";
+import { saveReportAdvice, useLastingOrigin } from "./report-advice";
 import { ShrinkToFit } from "./shrink-to-fit";
 
 /** The question that the lecture sets out to answer. */
@@ -44,8 +45,12 @@ export function Conclusion({ lab, lesson }: { readonly lab: LabSnapshot; readonl
   const { opening, conclusion, tables = [], acts } = lesson;
   const isLong = tables.reduce((lines, { rows }) => lines + rows.length + 1, 0) > maxStackedLines;
   const [only] = tables.length === 1 ? tables : [];
+  const mustSave = useLastingOrigin() === null;
   return (
-    <Introduction lab={lab} note={only?.source ?? "Your report is on your phone."}>
+    <Introduction
+      lab={lab}
+      note={mustSave ? saveReportAdvice : (only?.source ?? "Open your report on your phone.")}
+    >
       <p {...langProps} className={label}>
         {opening ?? "Conclusion"}
       </p>
@@ -77,6 +82,11 @@ export function Conclusion({ lab, lesson }: { readonly lab: LabSnapshot; readonl
             </div>
           ))}
         </div>
+      )}
+      {mustSave && only?.source && (
+        <p {...langProps} className="text-[2rem] text-muted">
+          {only.source}
+        </p>
       )}
     </Introduction>
   );

@@ -1,4 +1,3 @@
-import { useContext } from "react";
 import { QrCode } from "@/app/_shared/join/qr-code";
 import { optionsThat } from "@/app/_shared/results/attempts";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
@@ -7,8 +6,8 @@ import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { actNumber } from "@/lib/teaching/lesson/upcoming";
-import { JoinContext } from "./joining";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
+import { saveReportAdvice, useLastingOrigin } from "./report-advice";
 import { ShrinkToFit } from "./shrink-to-fit";
 
 /** More rows would be too small to read from the back of the room. */
@@ -22,7 +21,7 @@ export const closingHeadline = (acts: readonly PlayedAct[]) =>
 
 /** The lesson's closing table: each finished act's question and answer. */
 export function Systems({ lab, acts }: { readonly lab: LabSnapshot; readonly acts: readonly PlayedAct[] }) {
-  const { origin } = useContext(JoinContext);
+  const origin = useLastingOrigin();
   const allActs = lab.lesson?.acts ?? [];
   const token = lab.lesson?.reportToken;
   const shown = acts.slice(-maxRows);
@@ -31,9 +30,14 @@ export function Systems({ lab, acts }: { readonly lab: LabSnapshot; readonly act
       <main className="flex min-h-0 flex-1 flex-col pb-6">
         <div className="flex items-start justify-between">
           <Headline>{closingHeadline(acts)}</Headline>
-          {token !== undefined && origin !== null && (
-            <ReportCode url={`${origin}/report/${lab.code}#${token}`} />
-          )}
+          {token !== undefined &&
+            (origin === null ? (
+              <p className="w-150 shrink-0 pt-20 pr-24 text-right font-strong text-wall-foot portrait:hidden">
+                {saveReportAdvice}
+              </p>
+            ) : (
+              <ReportCode url={`${origin}/report/${lab.code}#${token}`} />
+            ))}
         </div>
         <ShrinkToFit>
           <table

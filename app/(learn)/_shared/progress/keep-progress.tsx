@@ -1,10 +1,8 @@
 import { useSyncExternalStore } from "react";
 import { hasUnsavedProgress, subscribeToProgress } from "@/app/_shared/drafts/storage";
-import { isLasting } from "@/app/_shared/homework/links";
+import { useTemporaryAddress } from "@/app/_shared/homework/use-temporary-address";
 import { Button } from "@/app/_shared/ui/button";
 import { Notice } from "@/app/_shared/ui/notice";
-import { isSingleFile } from "@/app/_shared/ui/page-links";
-import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 import { submissionOf } from "@/lib/teaching/challenge/homework/submission";
 import { currentProgress } from "./store";
 import { downloadSubmission } from "./submission-file";
@@ -17,7 +15,7 @@ import { useHomeworkSet } from "./use-course";
 export function KeepProgress({ isItemDone = false }: { readonly isItemDone?: boolean }) {
   const isUnsaved = useSyncExternalStore(subscribeToProgress, hasUnsavedProgress, () => false);
   const { ids } = useHomeworkSet();
-  const isTemporary = useHydrated() && !isSingleFile && !isLasting(location.href);
+  const isTemporary = useTemporaryAddress();
   if (!isUnsaved && !(isTemporary && isItemDone && ids.length > 0)) return null;
   const save = () => downloadSubmission(submissionOf(currentProgress(), ids, new Date().toISOString()));
   return (
