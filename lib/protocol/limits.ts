@@ -11,6 +11,7 @@ export const limits = {
   keysPerSite: 10_000,
   /** Source length of a user-written merge function. */
   codeChars: 4_000,
+  labTitleChars: 80,
   /** Size of a custom lesson, as JSON or YAML. */
   lessonBytes: 256 * 1024,
   sitesPerPod: 40,

@@ -24,7 +24,7 @@ export type CreationOptions = AccessOptions & {
 
 const newLabSchema = z.strictObject({
   kind: z.literal("try").optional(),
-  title: z.string().trim().max(80).default(""),
+  title: z.string().trim().max(limits.labTitleChars).default(""),
   preset: z.string().max(64).optional(),
   scenario: z.string().max(128).optional(),
   /** A bundled lesson's name, or a complete custom lesson. */

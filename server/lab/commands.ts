@@ -184,6 +184,9 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "unlock":
       await lab.log.commit({ type: "locked", locked: verb.do === "lock" });
       return broadcastAndConfirm(lab);
+    case "rename":
+      await lab.log.commit({ type: "renamed", title: verb.title });
+      return ok({ unreached: [] });
     case "phase":
       await lab.log.commit({ type: "phase", name: verb.name });
       return broadcastAndConfirm(lab);

@@ -158,6 +158,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
   }),
   ...predictionEventSchema.options,
   z.object({ type: z.literal("bots-vote") }),
+  z.object({ type: z.literal("renamed"), title: z.string() }),
   z.object({ type: z.literal("phase"), name: z.string() }),
   z.object({ type: z.literal("text-moderated"), id: z.string(), isRemoved: z.boolean() }),
   z.object({ type: z.literal("text-shown"), ids: z.array(z.string()) }),

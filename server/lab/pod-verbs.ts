@@ -31,6 +31,7 @@ export const classVerbs = [
   "unfreeze",
   "lock",
   "unlock",
+  "rename",
   "phase",
   "kickAbsent",
   "find",

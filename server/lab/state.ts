@@ -186,6 +186,8 @@ export function reduceLab(lab: LabState, event: LabEvent): LabState {
       return { ...lab, predictions: reducePredictions(lab.predictions, event) };
     case "bots-vote":
       return { ...lab, botsVote: true };
+    case "renamed":
+      return { ...lab, title: event.title };
     case "phase":
       return { ...lab, phase: event.name };
     case "text-moderated": {

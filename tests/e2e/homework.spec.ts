@@ -104,7 +104,11 @@ test("pasted messages are marked against the set in their links, and Moodle's ze
   await page.goto(`${server.origin}/challenges/review`);
   await page.getByLabel("Students’ links").fill(messages.join("\n\n"));
   await page.getByRole("button", { name: "Review", exact: true }).click();
-  await expect(page.locator("tbody tr")).toHaveText([/Ana Lee1 of 2/, /Bo Ito0 of 2/, /Cy OzMade for a different set.*1 of 2/]);
+  await expect(page.locator("tbody tr")).toHaveText([
+    /Ana Lee1 of 2/,
+    /Bo Ito0 of 2/,
+    /Cy OzMade for a different set.*1 of 2/,
+  ]);
   await page.getByLabel("Homework set").selectOption({ index: 1 });
   await expect(page.locator("tbody tr")).toHaveText([/1 of 1/, /0 of 1/, /1 of 1/]);
 

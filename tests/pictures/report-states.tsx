@@ -240,11 +240,12 @@ export const reportStates: readonly PageState[] = [
         mine={site("tokyo")}
         onSelectCity={() => undefined}
         actions={
-          <div className="flex gap-2">
+          <div className="flex flex-wrap gap-2">
             <Button tone="main">Watch the replay</Button>
             <Button>Print</Button>
             <Button>Save</Button>
-            <Button>CSV</Button>
+            <Button>Acts CSV</Button>
+            <Button>Sites CSV</Button>
           </div>
         }
       />

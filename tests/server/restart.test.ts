@@ -31,6 +31,8 @@ test("a restart preserves labs, seats, faults and epochs, and promotes nobody be
   );
   await command(first, lab, { do: "link", from: "mumbai", to: "frankfurt", delayMs: 80 });
   await command(first, lab, { do: "lock" });
+  expect((await command(first, lab, { do: "rename", title: " " })).status).toBe(400);
+  await command(first, lab, { do: "rename", title: " Tuesday, section B " });
   const before = b.received.view?.epoch ?? 0;
   expect(before).toBeGreaterThanOrEqual(2);
   a.close();
@@ -41,7 +43,7 @@ test("a restart preserves labs, seats, faults and epochs, and promotes nobody be
   const second = await startServer({ store: await createSqliteStore(folder) });
   const console = await openConsole(second, lab);
   const picture = await until("a snapshot", () => console.picture);
-  expect(picture).toMatchObject({ title: "Tuesday", locked: true });
+  expect(picture).toMatchObject({ title: "Tuesday, section B", locked: true });
   expect(picture.pods[0]?.view.epoch).toBe(before);
   expect(picture.pods[0]?.faults.links).toHaveLength(2);
   // The tabs kept running, so they reconnect with their existing credentials and no new claim.

@@ -8,6 +8,7 @@ import { code, table } from "./markdown";
 const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], Verb["do"]>, string>> = {
   traffic:
     "Sets the background traffic: operations per second and the mix of reads and writes. A rate of 0 turns it off. With `unattendedMinutes`, the lab rests after that long without a visit.",
+  rename: "Changes the lab's title, which its report shows.",
   phase: "Sets a label for the current activity, reported in the lab's state.",
   freeze:
     "Freezes the class: every site rejects operations, and background traffic and the lesson clock stop.",

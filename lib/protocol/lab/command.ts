@@ -37,6 +37,10 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
         .check(z.minLength(1), z.maxLength(100)),
     ),
   }),
+  z.strictObject({
+    do: z.literal("rename"),
+    title: z.string().check(z.trim(), z.minLength(1), z.maxLength(limits.labTitleChars)),
+  }),
   z.strictObject({ do: z.literal("phase"), name: z.string().check(z.minLength(1), z.maxLength(64)) }),
   z.strictObject({ do: z.literal("freeze") }),
   z.strictObject({ do: z.literal("unfreeze") }),

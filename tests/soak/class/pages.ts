@@ -5,7 +5,7 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
-import { csvOf } from "@/app/(class)/_shared/report/report-csv";
+import { citiesCsvOf, csvOf } from "@/app/(class)/_shared/report/report-csv";
 import { ActsTable } from "@/app/(class)/_shared/report/tables";
 import { ConsoleFooter } from "@/app/(class)/console/_components/console-footer";
 import { ClassFigures, ClassHeadline } from "@/app/(class)/lab/_components/class-figures";
@@ -75,11 +75,14 @@ function lossesInDiagram(html: string): number | undefined {
 
 /** The act's row, and the sum of its cities' rows. */
 function lossesInCsv(report: ClassReport): readonly (string | undefined)[] {
-  const [header = [], act = [], , , ...cities] = csvOf(report)
-    .trim()
-    .replace(/"[^"]*"/g, "")
-    .split("\r\n")
-    .map((line) => line.split(","));
+  const cellsOf = (csv: string) =>
+    csv
+      .trim()
+      .replace(/"[^"]*"/g, "")
+      .split("\r\n")
+      .map((line) => line.split(","));
+  const [header = [], act = []] = cellsOf(csvOf(report));
+  const [, ...cities] = cellsOf(citiesCsvOf(report));
   const students = cities.filter(([, who]) => who !== "background");
   const lost = (students.length > 0 ? students : cities).reduce((sum, row) => sum + Number(row[4]), 0);
   return [act[header.indexOf("writes lost")], String(lost)];

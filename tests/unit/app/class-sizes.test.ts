@@ -2,7 +2,7 @@ import { createElement, type ReactNode } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { clientsIn } from "../../../app/(class)/_shared/lab/attendance";
-import { csvOf } from "../../../app/(class)/_shared/report/report-csv";
+import { citiesCsvOf } from "../../../app/(class)/_shared/report/report-csv";
 import { ReportSheet } from "../../../app/(class)/_shared/report/report-sheet";
 import { ConsoleFooter } from "../../../app/(class)/console/_components/console-footer";
 import { LabFullNotice } from "../../../app/(class)/console/_components/lab-full-notice";
@@ -63,7 +63,7 @@ test("the report attributes a shared city's votes to the city, and sums the citi
   const text = textOf(createElement(ReportSheet, props));
   expect(text).toContain("with 6 others. 2240 of your site’s votes were saved.");
   expect(text).toContain(`${own?.city} 252and ${10_800 - 12 * 288 - 252} in 27 other cities`);
-  expect(csvOf(report)).toContain(`${own?.city},student,The primary crashes,1120,252,7`);
+  expect(citiesCsvOf(report)).toContain(`${own?.city},student,The primary crashes,1120,252,7`);
 });
 
 test("the projector stops asking once everybody has reconnected", () => {

@@ -137,7 +137,7 @@ function questionCellsOf({
   };
 }
 
-/** The report as CSV: a row per act, earlier attempt, experiment and stop's question, then each act by city. Background traffic has rows of its own. */
+/** A row per act, earlier attempt, experiment and stop's question. */
 export function csvOf(report: ClassReport): string {
   const acts = runsInOrder(report);
   const hasLoad = acts.some(({ result }) => result?.load !== undefined);
@@ -172,25 +172,6 @@ export function csvOf(report: ClassReport): string {
       ...countCellsOf(act),
     ];
   });
-  const cityRows = report.cities.flatMap((each) => {
-    const { city, isBot, students = isBot ? 0 : 1 } = each;
-    return cityWritesOf(each, acts).flatMap(({ act, background, countsBackground, ...counted }) => {
-      const rowOf = (who: string, { saved, lost, undelivered }: typeof counted) => [
-        city,
-        who,
-        act.title,
-        saved,
-        lost,
-        students,
-        undelivered,
-      ];
-      if (countsBackground) return [rowOf("background", counted)];
-      return [
-        rowOf(isBot ? "bot" : "student", counted),
-        ...(background.saved > 0 ? [rowOf("background", background)] : []),
-      ];
-    });
-  });
   const header = [
     ...columns,
     ...(hasLoad ? loadColumns : []),
@@ -209,6 +190,30 @@ export function csvOf(report: ClassReport): string {
     };
     return header.map((column) => cells[column]);
   });
-  const lines = [header, ...table, ...questionRows, [], cityColumns, ...cityRows];
-  return csvTable(lines);
+  return csvTable([header, ...table, ...questionRows]);
+}
+
+/** A row per city and act. Background traffic has rows of its own. */
+export function citiesCsvOf(report: ClassReport): string {
+  const acts = runsInOrder(report);
+  const rows = report.cities.flatMap((each) => {
+    const { city, isBot, students = isBot ? 0 : 1 } = each;
+    return cityWritesOf(each, acts).flatMap(({ act, background, countsBackground, ...counted }) => {
+      const rowOf = (who: string, { saved, lost, undelivered }: typeof counted) => [
+        city,
+        who,
+        act.title,
+        saved,
+        lost,
+        students,
+        undelivered,
+      ];
+      if (countsBackground) return [rowOf("background", counted)];
+      return [
+        rowOf(isBot ? "bot" : "student", counted),
+        ...(background.saved > 0 ? [rowOf("background", background)] : []),
+      ];
+    });
+  });
+  return csvTable([cityColumns, ...rows]);
 }

@@ -9,7 +9,7 @@ import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { trimLink } from "@/app/_shared/ui/trim-link";
 import { ExperimentsSheet } from "@/app/(class)/_shared/report/experiments-sheet";
-import { csvOf } from "@/app/(class)/_shared/report/report-csv";
+import { citiesCsvOf, csvOf } from "@/app/(class)/_shared/report/report-csv";
 import { ReportSheet } from "@/app/(class)/_shared/report/report-sheet";
 import { toStandaloneHtml } from "@/app/(class)/_shared/report/saved-report";
 import { keptOwnPredictions } from "@/app/(class)/_shared/results/own-predictions";
@@ -75,7 +75,14 @@ export function ReportEntry({ code }: { readonly code: string }) {
       <Button onClick={() => print()}>Print</Button>
       <Button onClick={save}>Save</Button>
       {"acts" in report && (
-        <Button onClick={() => download(`faultline-${code}.csv`, csvOf(report), "text/csv")}>CSV</Button>
+        <>
+          <Button onClick={() => download(`faultline-${code}.csv`, csvOf(report), "text/csv")}>
+            Acts CSV
+          </Button>
+          <Button onClick={() => download(`faultline-${code}-sites.csv`, citiesCsvOf(report), "text/csv")}>
+            Sites CSV
+          </Button>
+        </>
       )}
     </div>
   );

@@ -11,11 +11,12 @@ import { CopyLinkButton } from "@/app/_shared/ui/copy-link";
 import { download } from "@/app/_shared/ui/download";
 import { TextField } from "@/app/_shared/ui/field";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { limits } from "@/lib/protocol/limits";
 import { type JoinAddress, JoinPanel } from "../join-panel";
 import { TakeHomeButton } from "../take-home-button";
 import { TeachAgain } from "../teach-again";
 
-/** Lab administration: joining, locking, downloads, reset and deletion. */
+/** Lab administration: joining, locking, renaming, downloads, reset and deletion. */
 export function LabSection({
   lab,
   labKey,
@@ -54,9 +55,22 @@ export function LabSection({
             />
           }
         />
-        <PhaseForm phase={lab.phase} run={run} />
+        <TextForm
+          label="Phase name, for scripts that read the lab’s state"
+          action="Set phase"
+          initial={lab.phase}
+          maxLength={64}
+          onSubmit={(name) => void run(`Phase set: ${name}`, { do: "phase", name })}
+        />
       </div>
       <div className="space-y-8">
+        <TextForm
+          label="Lab name, for the report and the home page"
+          action="Rename"
+          initial={lab.title}
+          maxLength={limits.labTitleChars}
+          onSubmit={(title) => void run(`The lab is now called “${title.trim()}”`, { do: "rename", title })}
+        />
         {lab.pods.map((pod) => (
           <Downloads
             key={pod.id}
@@ -118,26 +132,35 @@ function Row({ title, action }: { readonly title: string; readonly action: React
   );
 }
 
-/** Sets the `phase` field of the lab's public state. No page displays it. */
-function PhaseForm({ phase, run }: { readonly phase: string; readonly run: RunCommands }) {
-  const [typed, setTyped] = useState(phase);
+type TextFormProps = {
+  readonly label: string;
+  readonly action: string;
+  readonly initial: string;
+  readonly maxLength: number;
+  readonly onSubmit: (text: string) => void;
+};
+
+function TextForm({ label, action, initial, maxLength, onSubmit }: TextFormProps) {
+  const [typed, setTyped] = useState(initial);
   return (
     <form
       className="flex items-end gap-2"
       onSubmit={(event) => {
         event.preventDefault();
-        void run(`Phase set: ${typed}`, { do: "phase", name: typed });
+        onSubmit(typed);
       }}
     >
       <TextField
-        label="Phase name, for scripts that read the lab’s state"
+        label={label}
         className="flex-1"
         required
-        maxLength={64}
+        maxLength={maxLength}
         value={typed}
         onChange={(event) => setTyped(event.target.value)}
       />
-      <Button type="submit">Set phase</Button>
+      <Button type="submit" disabled={typed.trim() === ""}>
+        {action}
+      </Button>
     </form>
   );
 }

@@ -1,10 +1,11 @@
+import Papa from "papaparse";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import { aResult } from "@/tests/pictures/lab-builders";
 import { LessonLanguage } from "../../../../../app/_shared/ui/lesson-language";
-import { csvOf, topPredictionsOf } from "../../../../../app/(class)/_shared/report/report-csv";
+import { citiesCsvOf, csvOf, topPredictionsOf } from "../../../../../app/(class)/_shared/report/report-csv";
 import { ReportSheet } from "../../../../../app/(class)/_shared/report/report-sheet";
 import { anExperiment } from "../../../../pictures/experiment-states";
 import { aReport, reportWithPolls } from "../../../../pictures/report-states";
@@ -45,6 +46,12 @@ test("the CSV export quotes fields and neutralises formulas", () => {
   expect(csv.split("\r\n")[1]).toMatch(/^"'=HYPERLINK\(""x""\)","a, b",/);
 });
 
+test.each([csvOf, citiesCsvOf])("%o is one table", (toCsv) => {
+  const { data } = Papa.parse<string[]>(toCsv(reportWithPolls).trimEnd());
+  expect(data.length).toBeGreaterThan(2);
+  expect(new Set(data.map(({ length }) => length)).size).toBe(1);
+});
+
 test("act titles inside English sentences are tagged with the lesson’s language", () => {
   const sheet = createElement(ReportSheet, {
     report: aReport,
@@ -68,7 +75,7 @@ test("a student's votes are reported separately from background traffic", () => 
   expect(reportText("vote")).toMatch(/ 4 of your votes were saved\.1 was later lost/);
   expect(reportText("none")).toContain(" None of your writes was saved.");
   expect(reportText("vote")).not.toMatch(/background/i);
-  const csv = csvOf({ ...aReport, cities: aReport.cities.map((city) => ({ ...city, deeds })) });
+  const csv = citiesCsvOf({ ...aReport, cities: aReport.cities.map((city) => ({ ...city, deeds })) });
   expect(csv).toMatch(/Tokyo,student,[^,]*,4,1,1,0\r\nTokyo,background,[^,]*,6,2,1,0/);
 });
 

@@ -2,7 +2,7 @@ import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { accountOf } from "@/app/_shared/results/wording";
-import { csvOf } from "../../../../../app/(class)/_shared/report/report-csv";
+import { citiesCsvOf, csvOf } from "../../../../../app/(class)/_shared/report/report-csv";
 import { ReportSheet } from "../../../../../app/(class)/_shared/report/report-sheet";
 import { ScreenView } from "../../../../../app/(class)/screen/_components/screen-view";
 import { must } from "../../../../../lib/kernel/assert";
@@ -35,17 +35,20 @@ function pagesOf(changes: ResultOverrides) {
   return {
     pages: [renderToStaticMarkup(sheet), projectorOf({ lesson: aLesson(0, { step: "explain" }, acts) })],
     csv: csvOf(report),
+    citiesCsv: citiesCsvOf(report),
   };
 }
 
 test("undelivered votes are reported as undelivered", () => {
-  const { pages, csv } = pagesOf({ writes: { undelivered: [{ site: tokyo, count: 26, own: 24 }] } });
+  const { pages, csv, citiesCsv } = pagesOf({
+    writes: { undelivered: [{ site: tokyo, count: 26, own: 24 }] },
+  });
   for (const page of pages) {
     expect(page).toContain("24 votes from Tokyo had not been delivered when the act ended.");
     expect(page).not.toMatch(/overwr/);
   }
   expect(csv.split("\r\n")[1]).toMatch(/,,0,24(,("[^"]*"|[^,]*)){11}$/);
-  expect(csv).toMatch(/^Tokyo,.*,30,0,1,24\r?$/m);
+  expect(citiesCsv).toMatch(/^Tokyo,.*,30,0,1,24\r?$/m);
 });
 
 test("a loss under a CRDT is not blamed on last-write-wins", () => {
