@@ -107,14 +107,8 @@ function commandOf(each: Act, controller: SoloController): SoloCommand | null {
 
 /** Round-trips the current run through a share link. */
 async function roundTripLink(controller: SoloController) {
-  const { atMs, snapshot } = controller.state();
-  const place = await decodeRunLink(
-    await encodeRunLink({
-      scenario: controller.run().scenario(),
-      atMs,
-      seen: sharedWriteCountsOf(snapshot.figures),
-    }),
-  );
+  const { figures, ...moment } = controller.position();
+  const place = await decodeRunLink(await encodeRunLink({ ...moment, seen: sharedWriteCountsOf(figures) }));
   if (!place.ok) throw new Error(place.error);
   return place.value;
 }

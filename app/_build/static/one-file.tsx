@@ -3,5 +3,5 @@ import { mountPage } from "./mount-page";
 
 // The saved run is embedded in the HTML. A fragment in the URL takes precedence.
 const saved = document.getElementById("run")?.textContent ?? "";
-if (location.hash === "" && saved !== "") location.hash = saved;
+if (location.hash === "" && saved !== "") history.replaceState(null, "", `#${saved}`);
 mountPage("solo", <SoloEntry first={null} />);

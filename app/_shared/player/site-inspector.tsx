@@ -1,5 +1,5 @@
-import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import { cityName } from "@/lib/cluster/presets/cities";
+import type { SiteDetails } from "@/lib/cluster/runtime/site-details";
 import { formatCount } from "@/lib/protocol/format";
 import type { SessionId } from "@/lib/protocol/ids";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -11,7 +11,6 @@ import { LoadButton } from "./load-dialog";
 import type { SoloClient } from "./solo-client";
 
 const userSession = "you" as SessionId;
-const maxKeysShown = 8;
 
 /** A site as its student would see it: its role, its data and a vote button. */
 export function SiteInspector({
@@ -24,16 +23,16 @@ export function SiteInspector({
   readonly client: SoloClient;
   readonly pod: PodSnapshot;
   readonly site: PodSiteSnapshot;
-  readonly inside: EngineSnapshot | null;
+  readonly inside: SiteDetails | null;
   readonly onClose: () => void;
 }) {
-  const keys = Object.entries(inside?.keys ?? {}).slice(0, maxKeysShown);
+  const keys = inside?.values ?? [];
   // The key on the board may hold text, which cannot be incremented.
   const counter =
     site.holding && (site.holding.value === null || typeof site.holding.value === "number")
       ? site.holding.key
       : "votes";
-  const rules = Object.entries(inside?.merges ?? {});
+  const rules = inside?.merged ?? [];
   return (
     <aside
       aria-label={`Inside ${site.city}`}
@@ -57,7 +56,7 @@ export function SiteInspector({
         inside !== null && <p className="text-muted">No data yet.</p>
       ) : (
         <dl className="border-t border-line">
-          {keys.map(([key, { value }]) => (
+          {keys.map(({ key, value }) => (
             <div key={key} className="flex justify-between gap-4 border-b border-line py-2">
               <dt className="text-muted">{key}</dt>
               <dd className="font-strong">{shortValue(value, 40)}</dd>
@@ -68,12 +67,12 @@ export function SiteInspector({
       <VersionsKept versions={inside?.versions ?? null} nameOf={cityName} />
       {rules.length > 0 && (
         <section>
-          <h3 className="font-strong">“{keys[0]?.[0]}” under each merge rule</h3>
+          <h3 className="font-strong">“{keys[0]?.key}” under each merge rule</h3>
           <dl>
-            {rules.map(([rule, values]) => (
+            {rules.map(({ rule, value }) => (
               <div key={rule} className="flex justify-between gap-4 py-1">
                 <dt className="text-muted">{rule}</dt>
-                <dd className="font-city">{shortValue(values[keys[0]?.[0] ?? ""], 30)}</dd>
+                <dd className="font-city">{shortValue(value, 30)}</dd>
               </div>
             ))}
           </dl>

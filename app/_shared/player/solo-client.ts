@@ -1,11 +1,10 @@
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/analysis/diagrams/space-time/space-time";
 import type { Stops } from "@/lib/analysis/watch/stops";
-import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import { err, type Result } from "@/lib/kernel/result";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { Report } from "@/lib/protocol/report";
 import type { FormatName } from "@/lib/simulator/formats/export/names";
-import type { SoloCommand, SoloState } from "@/lib/simulator/playback/controller";
+import type { SoloCommand, SoloPosition, SoloState } from "@/lib/simulator/playback/controller";
 import type { CheckedRun } from "@/lib/simulator/playback/recorded-run";
 import type { Script } from "@/lib/simulator/playback/scripts";
 import type { Store } from "@/lib/tab/view-model";
@@ -16,8 +15,6 @@ import type { SoloQuery, SoloUpdate, ToSoloWorker } from "./solo-worker";
 /** The page's view of the run. Null until the first snapshot. */
 export type SoloView = {
   readonly state: SoloState;
-  /** The inspected site's state. Null if none is selected or it is down. */
-  readonly site: EngineSnapshot | null;
   /** The error from the last command, if it failed. */
   readonly commandError: string | null;
 } | null;
@@ -41,7 +38,6 @@ export type SoloClient = RunQueries & {
   readonly do: (command: SoloCommand) => void;
   /** Applies commands from the map's controls. */
   readonly perform: (commands: readonly Command[]) => void;
-  readonly inspect: (site: string | null) => void;
   readonly scenario: () => Promise<Script>;
   readonly report: () => Promise<Report>;
   /** Encodes the run and playback position as a URL fragment. */
@@ -59,7 +55,7 @@ let preloadedWorker: ReturnType<typeof createWorker> | null = null;
 
 export function preloadSoloWorker(): void {
   preloadedWorker ??= createWorker();
-  void preloadedWorker.request({ type: "inspect", site: null });
+  void preloadedWorker.request({ type: "perform", commands: [] });
 }
 
 /** Starts a simulation in a Worker. `first` is a precomputed initial state to show until the Worker responds. */
@@ -67,7 +63,7 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
   const worker = preloadedWorker ?? createWorker();
   preloadedWorker = null;
   const listeners = new Set<() => void>();
-  let view: SoloView = first && { state: first, site: null, commandError: null };
+  let view: SoloView = first && { state: first, commandError: null };
   let workerError: string | null = null;
 
   function subscribe(listener: () => void): () => void {
@@ -78,9 +74,9 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
     view = next;
     for (const listener of listeners) listener();
   }
-  function onUpdate({ state, site, snapshot: changed }: SoloUpdate): void {
-    const snapshot = changed ?? view?.state.snapshot;
-    if (snapshot !== undefined) show({ state: { ...state, snapshot }, site, commandError: null });
+  function onUpdate({ state, frame }: SoloUpdate): void {
+    const shown = frame ?? view?.state;
+    if (shown !== undefined) show({ state: { ...shown, ...state }, commandError: null });
   }
   /** For requests without which the page cannot go on. */
   async function request(message: ToSoloWorker): Promise<Result<unknown, string>> {
@@ -105,25 +101,21 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
   void request({ type: "watch" });
   void request({ type: "command", command: { do: "open", scenario, atMs } });
 
-  const script = () => query<Script>({ of: "scenario" });
   const report = () => query<Report>({ of: "report" });
   return {
     store: { get: () => view, subscribe },
     workerError: { get: () => workerError, subscribe },
     do: (command) => void post({ type: "command", command }),
     perform: (commands) => void post({ type: "perform", commands }),
-    inspect: (site) => void post({ type: "inspect", site }),
-    scenario: script,
+    scenario: () => query({ of: "scenario" }),
     report,
     checked: report,
     stops: () => query({ of: "stops" }),
     slice: (slice) => query({ of: "slice", slice }),
     save: (format) => query({ of: "save", format }),
     async link() {
-      const scenario = await script();
-      if (view === null) return encodeRunLink({ scenario, atMs: 0 });
-      const { atMs, snapshot } = view.state;
-      return encodeRunLink({ scenario, atMs, seen: sharedWriteCountsOf(snapshot.figures) });
+      const { figures, ...moment } = await query<SoloPosition>({ of: "position" });
+      return encodeRunLink({ ...moment, seen: sharedWriteCountsOf(figures) });
     },
     close: worker.close,
   };

@@ -92,15 +92,7 @@ function SandboxView({
   const [whatIfScript, setWhatIfScript] = useState<Script | null>(null);
   const [whyAtMs, setWhyAtMs] = useState<number | null>(null);
   const difference = useVersionMismatch(moment.seen ?? null, view);
-  const actions = view?.state.actions.length ?? 0;
-  const earlierRuns = view?.state.archivedRuns.length ?? 0;
-  const shouldSaveToUrl = actions + earlierRuns > 0 && onBack === null;
-  const saveTick = Math.floor((view?.state.atMs ?? 0) / urlSaveIntervalMs);
-  // Store the run in the URL, so that it survives a reload and can be bookmarked.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: saves after every action or restart, and periodically.
-  useEffect(() => {
-    if (shouldSaveToUrl) void client.link().then((link) => history.replaceState(null, "", `#${link}`));
-  }, [client, actions, earlierRuns, saveTick, shouldSaveToUrl]);
+  useRunInAddress(client, onBack === null ? view?.state : undefined);
   const perform = useCallback(
     (...commands: readonly Command[]): Promise<boolean> => {
       client.perform(commands);
@@ -108,14 +100,10 @@ function SandboxView({
     },
     [client],
   );
-  const inspect = useCallback(
-    (id: string | null) => {
-      setInside(id);
-      setChosen(null);
-      client.inspect(id);
-    },
-    [client],
-  );
+  const inspect = useCallback((id: string | null) => {
+    setInside(id);
+    setChosen(null);
+  }, []);
   const snapshot = view?.state.snapshot ?? null;
   // The clock updates ten times a second, but the map changes far less often.
   const map = useMemo(
@@ -146,7 +134,7 @@ function SandboxView({
       </MessagePage>
     );
   if (view === null) return <SimulationLoading />;
-  const { state, site, commandError } = view;
+  const { state, commandError } = view;
   const pod = state.snapshot;
   const nameOf = (id: string) => pod.sites.find((each) => each.id === id)?.city ?? id;
 
@@ -237,16 +225,32 @@ function SandboxView({
             client={client}
             pod={pod}
             site={inspectedSite}
-            inside={site}
+            inside={state.details[inspectedSite.id] ?? null}
             onClose={() => inspect(null)}
           />
         )}
       </MapAndBoard>
       {!isEmbedded && <PreviousRuns client={client} state={state} />}
-      <TimeBar client={client} state={state} nameOf={nameOf} onWhy={openDiagram} />
+      <TimeBar client={client} state={state} nameOf={nameOf} onWhy={openDiagram} onEdit={client.do} />
       <Narrator sentences={[pod.waitingFor, pod.conflicts[0]?.text ?? null]} />
     </main>
   );
+}
+
+/** Keeps the run in the URL, so that it survives a reload and can be bookmarked. An untouched, empty run needs none. */
+function useRunInAddress(client: SoloClient, state: SoloState | undefined): void {
+  const version =
+    state && state.edits + state.actions.length > 0
+      ? `${state.edits} ${state.isPlaying} ${Math.floor(state.atMs / urlSaveIntervalMs)}`
+      : null;
+  useEffect(() => {
+    if (version === null) return;
+    let isCurrent = true;
+    void client.link().then((link) => isCurrent && history.replaceState(null, "", `#${link}`));
+    return () => {
+      isCurrent = false;
+    };
+  }, [client, version]);
 }
 
 /** Warns if the run's initial metrics differ from those that the link's author saw. */

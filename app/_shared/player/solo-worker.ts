@@ -1,7 +1,6 @@
 import { serve } from "@/app/_shared/worker/serve";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/analysis/diagrams/space-time/space-time";
 import type { Stops } from "@/lib/analysis/watch/stops";
-import type { EngineSnapshot } from "@/lib/cluster/engine/types";
 import { loadSandboxIfNeeded } from "@/lib/cluster/quickjs/for-rules";
 import { must, unreachable } from "@/lib/kernel/assert";
 import type { Command } from "@/lib/protocol/lab/command";
@@ -14,10 +13,10 @@ import {
   createSoloController,
   type SoloCommand,
   type SoloController,
+  type SoloPosition,
   type SoloState,
 } from "@/lib/simulator/playback/controller";
 import type { Script } from "@/lib/simulator/playback/scripts";
-import type { SoloRun } from "@/lib/simulator/playback/solo";
 
 /** Messages from the page to the Worker that runs the sandbox simulation. */
 export type ToSoloWorker =
@@ -26,37 +25,32 @@ export type ToSoloWorker =
   | { readonly type: "command"; readonly command: SoloCommand }
   /** The map's controls are shared with the console. Commands that are not scenario verbs are ignored. */
   | { readonly type: "perform"; readonly commands: readonly Command[] }
-  /** Selects the site to inspect, if any. */
-  | { readonly type: "inspect"; readonly site: string | null }
   | { readonly type: "query"; readonly question: SoloQuery };
 
 /** On-demand queries, whose results are too large to send with every state update. */
 export type SoloQuery =
-  | { readonly of: "scenario" | "report" | "stops" }
+  | { readonly of: "scenario" | "position" | "report" | "stops" }
   /** A time slice for the space-time diagram. */
   | { readonly of: "slice"; readonly slice: SpaceTimeQuery }
   /** Exports the run so far. */
   | { readonly of: "save"; readonly format: FormatName };
-type QueryResult = string | Script | Report | Stops | SpaceTimeWindow;
+type QueryResult = string | Script | SoloPosition | Report | Stops | SpaceTimeWindow;
 export type SoloUpdate = {
-  readonly state: Omit<SoloState, "snapshot">;
+  readonly state: Omit<SoloState, "snapshot" | "details">;
   /** Null if unchanged since the previous update. */
-  readonly snapshot: PodSnapshot | null;
-  readonly site: EngineSnapshot | null;
+  readonly frame: Pick<SoloState, "snapshot" | "details"> | null;
 };
 
 const tickMs = 100;
 let controller: SoloController | null = null;
-let inspectedSite: string | null = null;
 let lastSentSnapshot: PodSnapshot | null = null;
 let lastTickAt = performance.now();
 let postState: ((update: SoloUpdate) => void) | null = null;
 
 function publishState(): void {
   if (controller === null) return;
-  const site = inspectedSite === null ? null : controller.run().site(inspectedSite);
-  const { snapshot, ...state } = controller.state();
-  postState?.({ state, snapshot: snapshot === lastSentSnapshot ? null : snapshot, site });
+  const { snapshot, details, ...state } = controller.state();
+  postState?.({ state, frame: snapshot === lastSentSnapshot ? null : { snapshot, details } });
   lastSentSnapshot = snapshot;
 }
 
@@ -72,15 +66,12 @@ function tick(): void {
 async function handleMessage(message: ToSoloWorker): Promise<QueryResult | null> {
   switch (message.type) {
     case "query":
-      return runQuery(message.question, must(controller, "an open run").run());
+      return runQuery(message.question, must(controller, "an open run"));
     case "command":
       await perform(message.command);
       break;
     case "perform":
       await perform({ do: "perform", verbs: message.commands.flatMap(toVerb) });
-      break;
-    case "inspect":
-      inspectedSite = message.site;
   }
   publishState();
   return null;
@@ -97,8 +88,11 @@ function toVerb(command: Command): Verb | [] {
   return verbSchema.safeParse(command).data ?? [];
 }
 
-function runQuery(question: SoloQuery, run: SoloRun): QueryResult {
+function runQuery(question: SoloQuery, opened: SoloController): QueryResult {
+  const run = opened.run();
   switch (question.of) {
+    case "position":
+      return opened.position();
     case "scenario":
       return run.scenario();
     case "report":

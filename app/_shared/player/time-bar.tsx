@@ -3,6 +3,7 @@ import { Pause, Play, SkipForward, StepBack } from "lucide-react";
 import { useRef } from "react";
 import { formatCount } from "@/lib/protocol/format";
 import type { SoloState } from "@/lib/simulator/playback/controller";
+import type { PlayheadCommand } from "@/lib/simulator/playback/playhead";
 import { resample } from "@/lib/simulator/playback/resample";
 import { speeds, stripMs } from "@/lib/simulator/playback/time";
 import { textWidth } from "../map/labels";
@@ -12,7 +13,6 @@ import { cx } from "../ui/cx";
 import { clockTime } from "../ui/format";
 import { useDrawnWidth } from "../ui/use-size";
 import { AvailabilityStrip, availabilityLabel } from "./availability-strip";
-import type { SoloClient } from "./solo-client";
 import { labelOnTimeline } from "./timeline-label";
 
 /** The minimum span, so that a run that has just started does not fill the bar. */
@@ -33,17 +33,17 @@ export function TimeBar({
   state,
   nameOf,
   onWhy,
-  isRecorded = false,
+  onEdit,
   lengthMs = minSpanMs,
   incidentTime = null,
 }: {
-  readonly client: Pick<SoloClient, "do">;
+  readonly client: { readonly do: (command: PlayheadCommand) => void };
   readonly state: TimeState;
   readonly nameOf: (site: string) => string;
   /** Called when a loss marker is clicked. Null makes the markers non-interactive. */
   readonly onWhy: ((atMs: number) => void) | null;
-  /** Hides undo and single-stepping, which recordings do not support. */
-  readonly isRecorded?: boolean;
+  /** Undoes or single-steps, which only a live run supports. */
+  readonly onEdit?: (command: { readonly do: "undo" } | { readonly do: "step" }) => void;
   /** The initial span of the timeline. */
   readonly lengthMs?: number;
   /** For a real outage: its wall-clock time and a note on the simulation's speed. */
@@ -58,14 +58,14 @@ export function TimeBar({
       className="flex items-center gap-x-8 gap-y-2 border-t border-line bg-surface px-6 pt-2.5 pb-1 max-lg:flex-wrap max-lg:px-4 max-sm:gap-x-2"
     >
       <div className="flex items-center gap-2">
-        {!isRecorded && (
+        {onEdit && (
           <button
             type="button"
             aria-label="Undo the last action"
             title="Undo"
             disabled={state.actions.length === 0}
             className={`${button} bg-sunken disabled:opacity-40`}
-            onClick={() => client.do({ do: "undo" })}
+            onClick={() => onEdit({ do: "undo" })}
           >
             <StepBack aria-hidden="true" className="size-5" />
           </button>
@@ -90,13 +90,13 @@ export function TimeBar({
         >
           {speed}×
         </button>
-        {!isPlaying && !isRecorded && (
+        {!isPlaying && onEdit && (
           <button
             type="button"
             aria-label="Step to the next event"
             title="Step to the next event"
             className={`${button} bg-sunken`}
-            onClick={() => client.do({ do: "step" })}
+            onClick={() => onEdit({ do: "step" })}
           >
             <SkipForward aria-hidden="true" className="size-5" />
           </button>
@@ -123,7 +123,7 @@ export function TimeBar({
         aria-label="Elapsed time"
       >
         {clockTime(atMs)}
-        {!isRecorded && atMs < headMs - stripMs && (
+        {onEdit && atMs < headMs - stripMs && (
           <button
             type="button"
             className="block text-note font-city underline"

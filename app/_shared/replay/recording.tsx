@@ -1,6 +1,5 @@
 "use client";
-import { type ReactNode, useEffect, useMemo, useState } from "react";
-import type { SoloCommand } from "@/lib/simulator/playback/controller";
+import { type ReactNode, useMemo, useState } from "react";
 import type { Replay } from "@/lib/simulator/playback/recorded-run";
 import { resample } from "@/lib/simulator/playback/resample";
 import type { Script } from "@/lib/simulator/playback/scripts";
@@ -11,6 +10,7 @@ import { MapAndBoard } from "../player/map-and-board";
 import { marginsBelowOutageCard, OutageCard } from "../player/outage-card";
 import { SaveMenu } from "../player/save-menu";
 import { TimeBar } from "../player/time-bar";
+import { usePlayhead } from "../player/use-playhead";
 import { WhatIf } from "../player/what-if/what-if";
 import { WhatIfButton } from "../player/what-if/what-if-button";
 import { Why } from "../player/why";
@@ -20,7 +20,6 @@ import { useWide } from "../ui/use-size";
 import type { OpenFile } from "./open-replay";
 import { TruncationNote } from "./verdicts";
 
-const tickMs = 100;
 const phonePadding = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
 
 /** Plays back a recorded pod on the map and the board, with a timeline and the same analysis views as a live run. */
@@ -43,20 +42,17 @@ export function Recording({
   /** Called when the user opens the recorded scenario on another system. */
   readonly onPlay: (script: Script) => void;
 }) {
-  const { endMs, everyMs, snapshots, result, actions, lossMarkers } = replay;
-  const [atMs, setAtMs] = useState(0);
-  const [speed, setSpeed] = useState(1);
-  const [isPlaying, setPlaying] = useState(true);
+  const { endMs, snapshots, result, actions, lossMarkers } = replay;
+  const frames = useMemo(
+    () => snapshots.map((snapshot) => ({ atMs: snapshot.nowMs, snapshot })),
+    [snapshots],
+  );
+  const playhead = usePlayhead(frames, { untilMs: endMs });
+  const { atMs } = playhead;
   const [whatIfScript, setWhatIfScript] = useState<Script | null>(null);
   const [whyAtMs, setWhyAtMs] = useState<number | null>(null);
-  useEffect(() => {
-    if (!isPlaying) return;
-    const timer = setInterval(() => setAtMs((ms) => Math.min(endMs, ms + tickMs * speed)), tickMs);
-    return () => clearInterval(timer);
-  }, [isPlaying, speed, endMs]);
   const isWide = useWide();
-  const isOver = atMs >= endMs;
-  const snapshot = snapshots[Math.min(snapshots.length - 1, Math.floor(atMs / everyMs))];
+  const snapshot = playhead.frame?.snapshot;
   const facts = useMemo(() => mapModelOf([], snapshot ?? null), [snapshot]);
   const names = useMemo(
     () => new Map(snapshots.at(-1)?.sites.map(({ id, city }) => [id as string, city])),
@@ -71,17 +67,8 @@ export function Recording({
   );
   if (snapshot === undefined) return null;
 
-  function perform(command: SoloCommand): void {
-    if (command.do === "go") setAtMs(command.atMs);
-    if (command.do === "pause") setPlaying(false);
-    if (command.do === "play") {
-      if (isOver) setAtMs(0);
-      setSpeed(command.speed);
-      setPlaying(true);
-    }
-  }
   function openDiagram(whenMs: number): void {
-    setPlaying(false);
+    playhead.do({ do: "pause" });
     setWhyAtMs(whenMs);
   }
   if (whatIfScript !== null) {
@@ -96,16 +83,7 @@ export function Recording({
       />
     );
   }
-  const state = {
-    atMs,
-    headMs: endMs,
-    isPlaying: isPlaying && !isOver,
-    speed,
-    served: result.served,
-    actions,
-    lossMarkers,
-    snapshot,
-  };
+  const state = { ...playhead, headMs: endMs, served: result.served, actions, lossMarkers, snapshot };
   if (whyAtMs !== null) {
     return <Why run={run} state={state} atMs={whyAtMs} nameOf={nameOf} onClose={() => setWhyAtMs(null)} />;
   }
@@ -133,7 +111,7 @@ export function Recording({
           <WhatIfButton
             className={bar}
             onRequest={() => {
-              setPlaying(false);
+              playhead.do({ do: "pause" });
               void run.toScenario().then(setWhatIfScript);
             }}
           />
@@ -146,7 +124,7 @@ export function Recording({
         </div>
         <OutageCard isCompact pod={snapshot} atMs={atMs} />
       </MapAndBoard>
-      <TimeBar client={{ do: perform }} state={state} nameOf={nameOf} onWhy={openDiagram} isRecorded />
+      <TimeBar client={playhead} state={state} nameOf={nameOf} onWhy={openDiagram} />
     </main>
   );
 }

@@ -1,25 +1,24 @@
 import { presetLabel } from "../../cluster/presets/all";
-import { unreachable } from "../../kernel/assert";
+import { must, unreachable } from "../../kernel/assert";
 import type { ExperimentRecord } from "../../protocol/lab/experiment";
-import type { PodSnapshot } from "../../protocol/lab/snapshot";
+import type { PodMetrics } from "../../protocol/lab/snapshot";
 import type { Verb } from "../../protocol/verb";
+import { frameAt, movePlayhead, type Playhead, type PlayheadCommand } from "./playhead";
 import type { Script, TimedAction } from "./scripts";
-import { createSoloRun, type LossMarker, longestRunMs, type SoloRun, snapshotEveryMs } from "./solo";
+import { createSoloRun, type LossMarker, longestRunMs, type Moment, type SoloRun } from "./solo";
 import { writtenKeyOf } from "./workload";
 
-/** The commands that control a solo run and its playback. `go` seeks, and `return` reopens an archived run. */
+/** The commands that control a solo run and its playback. `return` reopens an archived run. */
 export type SoloCommand =
   /** Starts another run and archives the current one. */
   | { readonly do: "open"; readonly scenario: Script; readonly atMs: number }
-  | { readonly do: "play"; readonly speed: number }
-  | { readonly do: "pause" }
+  | PlayheadCommand
   /** Pauses on reaching `atMs`, so that the user can look or answer. */
   | { readonly do: "pause-at"; readonly atMs: number }
   | { readonly do: "step" }
   /** Forks the run if the playhead is in the past. */
   | { readonly do: "perform"; readonly verbs: readonly Verb[] }
   | { readonly do: "undo" }
-  | { readonly do: "go"; readonly atMs: number }
   | { readonly do: "return"; readonly run: number };
 
 /** The preset's display name, or null for custom settings. */
@@ -36,27 +35,27 @@ export type ArchivedRun = {
 };
 export type SoloResult = ReturnType<SoloRun["result"]>;
 
-/** Everything that the solo page renders. `isWhole` is true if no network fault is active at the playhead. */
-export type SoloState = {
-  readonly name: string;
-  readonly system: SystemName;
-  /** The playhead. `headMs` is how far the run has been simulated. */
-  readonly atMs: number;
-  readonly headMs: number;
-  readonly isPlaying: boolean;
-  readonly speed: number;
-  /** Referentially stable while the same moment is shown. */
-  readonly snapshot: PodSnapshot;
-  readonly isWhole: boolean;
-  /** Write availability from the start to `headMs`. */
-  readonly served: readonly number[];
-  readonly actions: readonly TimedAction[];
-  readonly lossMarkers: readonly LossMarker[];
-  /** The last failover or merge before the playhead. */
-  readonly experiment: ExperimentRecord | null;
-  readonly result: SoloResult;
-  readonly archivedRuns: readonly ArchivedRun[];
-};
+/** Everything that the solo page renders: the playhead, its frame, and the run as a whole. */
+export type SoloState = Playhead &
+  Omit<Moment, "atMs"> & {
+    readonly name: string;
+    readonly system: SystemName;
+    /** How far the run has been simulated. */
+    readonly headMs: number;
+    /** How often the user has changed or replaced the scenario. */
+    readonly edits: number;
+    /** Write availability from the start to `headMs`. */
+    readonly served: readonly number[];
+    readonly actions: readonly TimedAction[];
+    readonly lossMarkers: readonly LossMarker[];
+    /** The last failover or merge before the playhead. */
+    readonly experiment: ExperimentRecord | null;
+    readonly result: SoloResult;
+    readonly archivedRuns: readonly ArchivedRun[];
+  };
+
+/** What a link needs. `figures` are those that reopening the scenario at `atMs` will show. */
+export type SoloPosition = { readonly scenario: Script; readonly atMs: number; readonly figures: PodMetrics };
 
 const maxArchivedRuns = 5;
 
@@ -65,32 +64,33 @@ export type SoloController = {
   readonly tick: (realMs: number) => void;
   readonly perform: (command: SoloCommand) => void;
   readonly state: () => SoloState;
+  readonly position: () => SoloPosition;
   readonly run: () => SoloRun;
 };
 
 export function createSoloController(scenario: Script, startMs = 0): SoloController {
   let run = runWithBoard(scenario, startMs);
-  let atMs = run.nowMs();
-  let isPlaying = true;
-  let speed = 1;
+  let playhead: Playhead = { atMs: run.nowMs(), isPlaying: true, speed: 1 };
+  let edits = 0;
   let pauseAtMs = longestRunMs;
   let archivedRuns: readonly ArchivedRun[] = [];
 
   function begin(next: Script, toMs: number): void {
     run = runWithBoard(next, toMs);
-    atMs = run.nowMs();
+    playhead = { ...playhead, atMs: run.nowMs() };
     pauseAtMs = longestRunMs;
+    edits += 1;
   }
 
   /**
    * Adopts the run's own time, rounded to microseconds, so that an action at the head is not taken for one in the
    * past.
    */
-  function goTo(ms: number): void {
-    atMs = ms;
-    if (atMs <= run.nowMs()) return;
-    run.advance(atMs);
-    atMs = run.nowMs();
+  function move(command: PlayheadCommand): void {
+    playhead = movePlayhead(playhead, command, longestRunMs);
+    if (playhead.atMs <= run.nowMs()) return;
+    run.advance(playhead.atMs);
+    playhead = { ...playhead, atMs: run.nowMs() };
   }
 
   function archiveRun(): void {
@@ -102,11 +102,12 @@ export function createSoloController(scenario: Script, startMs = 0): SoloControl
 
   /** An action in the past forks the run and archives the original. */
   function performVerbs(verbs: readonly Verb[]): void {
-    const next = atMs < run.nowMs() ? forkAt(run, atMs) : run;
+    const next = playhead.atMs < run.nowMs() ? forkAt(run, playhead.atMs) : run;
     for (const verb of verbs) next.perform(verb);
     if (next !== run) archiveRun();
     run = next;
-    atMs = run.nowMs();
+    move({ do: "go", atMs: run.nowMs() });
+    edits += 1;
   }
 
   function undo(): void {
@@ -123,41 +124,36 @@ export function createSoloController(scenario: Script, startMs = 0): SoloControl
 
   return {
     tick(realMs) {
+      const { atMs, isPlaying, speed } = playhead;
       if (!isPlaying) return;
       const untilMs = atMs < pauseAtMs ? pauseAtMs : longestRunMs;
-      goTo(Math.min(untilMs, atMs + realMs * speed));
-      if (atMs >= untilMs) isPlaying = false;
+      move({ do: "go", atMs: Math.min(untilMs, atMs + realMs * speed) });
+      if (playhead.atMs >= untilMs) move({ do: "pause" });
     },
     perform(command) {
       switch (command.do) {
         case "open":
           if (run.nowMs() > 0) archiveRun();
           begin(command.scenario, command.atMs);
-          isPlaying = true;
+          playhead = { ...playhead, isPlaying: true };
           break;
         case "play":
-          isPlaying = true;
-          speed = command.speed;
-          break;
         case "pause":
-          isPlaying = false;
+        case "go":
+          move(command);
           break;
         case "pause-at":
           pauseAtMs = command.atMs;
           break;
         case "step":
-          isPlaying = false;
-          if (atMs >= run.nowMs()) run.step();
-          atMs = atMs >= run.nowMs() ? atMs : nextAfter(run, atMs);
+          move({ do: "pause" });
+          move({ do: "go", atMs: stepFrom(run, playhead.atMs) });
           break;
         case "perform":
           performVerbs(command.verbs);
           break;
         case "undo":
           undo();
-          break;
-        case "go":
-          goTo(Math.min(Math.max(0, command.atMs), longestRunMs));
           break;
         case "return": {
           const other = archivedRuns[command.run];
@@ -170,8 +166,13 @@ export function createSoloController(scenario: Script, startMs = 0): SoloControl
         default:
           unreachable(command);
       }
+      if (!playhead.isPlaying && playhead.atMs >= run.nowMs()) run.captureFrame();
     },
-    state: () => stateOf(run, { atMs, isPlaying, speed, archivedRuns }),
+    state: () => ({ ...stateOf(run, playhead), edits, archivedRuns }),
+    position() {
+      const { figures } = must(frameAt(run.moments(), playhead.atMs), "a moment").snapshot;
+      return { scenario: run.scenario(), atMs: playhead.atMs, figures };
+    },
     run: () => run,
   };
 }
@@ -187,27 +188,22 @@ function forkAt(run: SoloRun, atMs: number): SoloRun {
   return runWithBoard({ ...whole, timeline, durationMs: Math.max(1, atMs), expect: [] }, atMs);
 }
 
-/** The time of the next trace event. */
-function nextAfter(run: SoloRun, atMs: number): number {
-  return run.events().find((event) => event.atMs > atMs)?.atMs ?? run.nowMs();
+/** The time of the next trace event, which at the head has yet to be simulated. */
+function stepFrom(run: SoloRun, atMs: number): number {
+  if (atMs < run.nowMs()) return run.events().find((event) => event.atMs > atMs)?.atMs ?? run.nowMs();
+  run.step();
+  return run.nowMs();
 }
 
-function stateOf(
-  run: SoloRun,
-  playback: Pick<SoloState, "atMs" | "isPlaying" | "speed" | "archivedRuns">,
-): SoloState {
-  const moments = run.moments();
-  const shown =
-    moments[Math.min(moments.length - 1, Math.floor(playback.atMs / snapshotEveryMs))] ?? moments[0];
-  if (shown === undefined) throw new Error("a run begins with a snapshot");
+function stateOf(run: SoloRun, playhead: Playhead) {
+  const shown = run.frameAt(playhead.atMs);
   const scenario = run.scenario();
   return {
-    ...playback,
+    ...shown,
+    ...playhead,
     name: scenario.name,
     system: nameOf(shown.snapshot.preset),
     headMs: run.nowMs(),
-    snapshot: shown.snapshot,
-    isWhole: shown.isWhole,
     served: run.served(),
     actions: actionsOf(scenario),
     lossMarkers: run.lossMarkers(),

@@ -24,7 +24,6 @@ import { availabilityOf, rowFiguresOf, type WhatIfRow } from "./what-if";
 export type Replay = {
   readonly name: string;
   readonly endMs: number;
-  readonly everyMs: number;
   readonly snapshots: readonly PodSnapshot[];
   readonly actions: readonly TimedAction[];
   readonly lossMarkers: readonly LossMarker[];
@@ -75,7 +74,6 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
     replay: {
       name: header.lab ?? "A recorded run",
       endMs,
-      everyMs,
       snapshots,
       lossMarkers,
       actions,

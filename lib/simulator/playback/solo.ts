@@ -2,6 +2,7 @@ import { createSpaceTime, type SpaceTime } from "../../analysis/diagrams/space-t
 import { createPodWatch, type PodWatch } from "../../analysis/watch/pod-watch";
 import { type Stops, stopsOf } from "../../analysis/watch/stops";
 import type { Flight } from "../../cluster/runtime/flights";
+import { type SiteDetails, siteDetailsOf } from "../../cluster/runtime/site-details";
 import { must } from "../../kernel/assert";
 import type { ExperimentRecord } from "../../protocol/lab/experiment";
 import type { MeasuredResult } from "../../protocol/lab/lesson";
@@ -15,6 +16,7 @@ import { runPlan } from "../sim/run";
 import { startPlan } from "../sim/workload";
 import { createWorld, type World } from "../sim/world";
 import { createLatestExperiment } from "./latest-experiment";
+import { frameAt } from "./playhead";
 import { recordFlights } from "./record-flights";
 import { createRejectionCounter, type Rejections } from "./rejections";
 import type { Script, TimedAction } from "./scripts";
@@ -26,11 +28,13 @@ export const snapshotEveryMs = 250;
 /** The maximum length of a solo run. */
 export const longestRunMs = 600_000;
 
-type Moment = {
+export type Moment = {
   readonly atMs: number;
   readonly snapshot: PodSnapshot;
   /** No network fault is in force. */
   readonly isWhole: boolean;
+  /** By site, for those that are running. Empty in a run that draws no board. */
+  readonly details: Readonly<Record<string, SiteDetails>>;
 };
 
 /** A number of lost writes, and when the loss was first detected. */
@@ -45,7 +49,11 @@ export type SoloRun = {
   readonly step: () => void;
   /** Performs a verb and appends it to the scenario. Throws a user-facing error if it is invalid there. */
   readonly perform: (verb: Verb) => void;
+  /** One for each snapshot interval, so they are the same whenever the scenario is run. */
   readonly moments: () => readonly Moment[];
+  /** Records the present as an extra frame, for a playhead that rests between two moments. */
+  readonly captureFrame: () => void;
+  readonly frameAt: (atMs: number) => Moment;
   /** Write availability from the start until now. */
   readonly served: () => readonly number[];
   readonly lossMarkers: () => readonly LossMarker[];
@@ -119,6 +127,7 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, fli
   const watch = createPodWatch(plan.sites);
   const rejections = createRejectionCounter();
   const moments: Moment[] = [];
+  const frames: Moment[] = [];
   const lossMarkers: LossMarker[] = [];
   const diagram = createSpaceTime(plan.sites, watch.history);
   const latestExperiment = createLatestExperiment(watch);
@@ -136,9 +145,15 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, fli
     }
   }
 
-  function captureMoment(): void {
+  function captureFrame(): Moment {
     catchUp();
-    const moment = momentOf(plan, world, watch, boardKey);
+    const frame = momentOf(plan, world, watch, boardKey);
+    frames.push(frame);
+    return frame;
+  }
+
+  function captureMoment(): void {
+    const moment = captureFrame();
     const lost = moment.snapshot.figures.lostWrites;
     const before = lossMarkers.reduce((sum, marker) => sum + marker.lost, 0);
     if (lost > before) lossMarkers.push({ atMs: moment.atMs, lost: lost - before });
@@ -177,6 +192,10 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, fli
       world.perform(action as Verb);
     },
     moments: () => moments,
+    captureFrame() {
+      if (frames.at(-1)?.atMs !== world.schedule.nowMs()) captureFrame();
+    },
+    frameAt: (ms) => must(frameAt(frames, ms), "a run begins with a snapshot"),
     served() {
       catchUp();
       return watch.downtime().served(servedSteps, world.schedule.nowMs());
@@ -199,7 +218,9 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, fli
 
 function momentOf(plan: Plan, world: World, watch: PodWatch, boardKey?: string): Moment {
   const snapshot = simulatedPodSnapshot(world, plan.sites, watch, { boardKey });
-  return { atMs: world.schedule.nowMs(), snapshot, isWhole: world.isNetworkWhole() };
+  const running = boardKey === undefined ? [] : world.hosts.filter((host) => host.isUp());
+  const details = Object.fromEntries(running.map((host) => [host.site, siteDetailsOf(host.snapshot())]));
+  return { atMs: world.schedule.nowMs(), snapshot, isWhole: world.isNetworkWhole(), details };
 }
 
 /** The report that `npm run sim` prints for a scenario. */

@@ -7,6 +7,7 @@ import { listOf, nodeName } from "../../protocol/format";
 import type { ActSnapshot } from "../../protocol/lab/lesson";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Verb } from "../../protocol/verb";
+import type { Frame } from "../../simulator/playback/playhead";
 import { citiesWantedFor } from "../lesson/formation";
 import type { Lesson } from "../lesson/schema";
 import { lessonSnapshot } from "../lesson/snapshot";
@@ -15,7 +16,7 @@ import { lobby } from "../lesson/state";
 import { resultIn, simulateAct } from "./play";
 
 /** Playback waits at a frame with an `action`, which is what happens next. */
-export type ActFrame = {
+export type ActFrame = Frame & {
   readonly pod: PodSnapshot;
   readonly step: "break" | "see";
   readonly action?: string;
@@ -47,14 +48,15 @@ export function recordAct(lesson: Lesson, id: string, option = 0, seed = 1): Rec
       if (verbs.length === 0 && ticks % ticksPerFrame > 0 && run?.step !== "explain") return;
       // A frame is taken before its verbs are performed, so the last fault still belongs to the break.
       const step = run?.step === "break" || verbs.length > 0 ? "break" : "see";
-      frames.push({ pod: snapshot(), step, ...(verbs.length > 0 && { action: actionLabel(verbs) }) });
+      const pod = snapshot();
+      frames.push({ atMs: pod.nowMs, pod, step, ...(verbs.length > 0 && { action: actionLabel(verbs) }) });
     },
   });
   assert(simulation.ok, "an act runs with the class that it was written for");
   const result = resultIn(act, simulation.value);
   const last = withFinalStaleReads(simulation.value.snapshot(), must(frames.pop(), "a frame").pod);
   return {
-    frames: [...frames, { pod: last, step: "see" }],
+    frames: [...frames, { atMs: last.nowMs, pod: last, step: "see" }],
     flights: flights.flatMap(asShownInAct),
     run: { ...simulation.value.run, result },
   };

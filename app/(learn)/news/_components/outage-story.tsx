@@ -198,7 +198,6 @@ function Stage({
             // Loss markers would give the answer away.
             state={hasResult ? state : { ...state, lossMarkers: [] }}
             incidentTime={variant === "incident" ? incidentClockAt(outage, atMs) : null}
-            isRecorded
           />
         </div>
       )}

@@ -1,5 +1,6 @@
 "use client";
 import { useEffect, useState, useSyncExternalStore } from "react";
+import { flushSync } from "react-dom";
 import type { SharedMoment } from "@/app/_shared/player/run-link";
 import { SimulationLoading } from "@/app/_shared/player/simulation-loading";
 import { preloadSoloWorker } from "@/app/_shared/player/solo-client";
@@ -67,9 +68,21 @@ function RunLoader({
   readonly isEmbedded: boolean;
   readonly first: SoloState | null;
 }) {
-  const [opened, setOpened] = useState<Opened | null>(() => (isFresh(scenario) ? fresh : null));
+  const [opened, setOpened] = useState<Opened | null>(() =>
+    isFresh(scenario, location.hash) ? fresh : null,
+  );
   useEffect(() => {
-    if (!isFresh(scenario)) void loadRequestedRun(scenario).then(setOpened);
+    const load = (hash: string) => void loadRequestedRun(scenario, hash).then(setOpened);
+    function follow({ newURL }: HashChangeEvent): void {
+      const { hash } = new URL(newURL);
+      if (hash !== "" && !isSharedRun(hash)) return;
+      // Closes the old run at once, or it would save itself over the new address.
+      flushSync(() => setOpened(null));
+      load(hash);
+    }
+    if (!isFresh(scenario, location.hash)) load(location.hash);
+    addEventListener("hashchange", follow);
+    return () => removeEventListener("hashchange", follow);
   }, [scenario]);
   if (opened === null) return <SimulationLoading />;
   if ("moment" in opened)
@@ -87,16 +100,17 @@ function RunLoader({
 }
 
 const fresh: Opened = { moment: { scenario: firstRun, atMs: 0 } };
-const hasSharedRun = () => isDataFragment(location.hash.slice(1));
-const isFresh = (name: string | null) => name === null && !hasSharedRun();
+const isSharedRun = (hash: string) => isDataFragment(hash.slice(1));
+const isFresh = (name: string | null, hash: string) => name === null && !isSharedRun(hash);
 
 /** Imports the decoder and validator on demand, since the default run needs neither. */
-async function loadRequestedRun(name: string | null): Promise<Opened> {
+async function loadRequestedRun(name: string | null, hash: string): Promise<Opened> {
   const { decodeRunLink, parseSharedMoment } = await import("@/app/_shared/player/deferred-chunk");
-  if (name === null || hasSharedRun()) {
-    const read = await decodeRunLink(location.hash.slice(1));
+  if (isSharedRun(hash)) {
+    const read = await decodeRunLink(hash.slice(1));
     return read.ok ? { moment: read.value } : { problem: read.error };
   }
+  if (name === null) return fresh;
   const { findBundledScenario } = await import("@/lib/simulator/scenario/bundled/all");
   const found = findBundledScenario(name);
   if (found === undefined) return { problem: `There is no scenario called ${name.slice(0, 60)}.` };

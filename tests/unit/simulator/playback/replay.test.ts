@@ -36,10 +36,10 @@ test("a replay shows the same primary, dead sites and lost writes as the live ru
   const run = createSoloRun(scenario, 15_000);
   const found = openOrThrow(exporters.trace(run.recording()));
   if (found.is !== "recording") throw new Error(found.is);
-  const { snapshots, everyMs, result, actions, lossMarkers } = found.run.replay;
+  const { snapshots, result, actions, lossMarkers } = found.run.replay;
   for (const atMs of [2000, 6000, 14_000]) {
     const live = run.moments().findLast((moment) => moment.atMs <= atMs)?.snapshot;
-    const recorded = snapshots[atMs / everyMs];
+    const recorded = snapshots.find(({ nowMs }) => nowMs === atMs);
     expect(recorded?.view.primary).toBe(live?.view.primary);
     expect(recorded?.figures).toEqual(live?.figures);
     expect(recorded?.sites.map(({ status }) => status === "dead")).toEqual(

@@ -3,11 +3,13 @@ import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { encodeRunLink } from "@/app/_shared/player/run-link";
+import { usePlayhead } from "@/app/_shared/player/use-playhead";
 import { cx } from "@/app/_shared/ui/cx";
 import { isSingleFile, pageHref } from "@/app/_shared/ui/page-links";
 import { formatCount, seconds } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { frameAt } from "@/lib/simulator/playback/playhead";
+import type { Moment } from "@/lib/simulator/playback/solo";
 import { serversOf } from "@/lib/teaching/challenge/design/design";
 import type { Counterexample } from "@/lib/teaching/challenge/design/judge";
 import type { Brief } from "@/lib/teaching/challenge/design/schema";
@@ -83,31 +85,21 @@ function Pass({ brief, state: { verdict, design } }: Props) {
   );
 }
 
-const frameMs = 120;
+const attackPace = 2;
 
 function Attack({
   frames,
   counterexample,
 }: {
-  readonly frames: readonly PodSnapshot[];
+  readonly frames: readonly Moment[];
   readonly counterexample: Counterexample;
 }) {
   const { steps, scenario } = counterexample;
-  const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
-  const indexAt = (ms: number) =>
-    Math.max(
-      0,
-      frames.findLastIndex(({ nowMs }) => nowMs <= ms + 250),
-    );
+  const shownAtMs = (ms: number) => frameAt(frames, ms + 250)?.atMs ?? 0;
   // It stops on the last step, before the repair makes everything look well again.
-  const last = indexAt(Math.max(...steps.map(({ fromMs }) => fromMs)));
-  const [index, setIndex] = useState(isStill ? last : 0);
-  useEffect(() => {
-    if (index >= last) return;
-    const timer = setTimeout(() => setIndex(index + 1), frameMs);
-    return () => clearTimeout(timer);
-  }, [index, last]);
-  const frame = frames[index];
+  const untilMs = shownAtMs(Math.max(...steps.map(({ fromMs }) => fromMs)));
+  const playhead = usePlayhead(frames, { untilMs, paceAt: () => attackPace, isSkippable: true });
+  const frame = playhead.frame?.snapshot;
   const map = frame && mapModelOf([], frame);
   const [href, setHref] = useState<string>();
   useEffect(() => {
@@ -131,7 +123,7 @@ function Attack({
             {counterexample.headline}
           </h2>
           <div className="flex items-center gap-4">
-            <button type="button" className={plainButton} onClick={() => setIndex(0)}>
+            <button type="button" className={plainButton} onClick={() => playhead.do({ do: "go", atMs: 0 })}>
               Watch it again
             </button>
             {!isSingleFile && (
@@ -143,7 +135,7 @@ function Attack({
         </div>
         <ol aria-label="The attack" className="flex gap-2.5 max-lg:flex-col">
           {steps.map((step) => (
-            <StepCard key={step.text} step={step} isReached={index >= indexAt(step.fromMs)} />
+            <StepCard key={step.text} step={step} isReached={playhead.atMs >= shownAtMs(step.fromMs)} />
           ))}
         </ol>
       </div>

@@ -1,12 +1,11 @@
 import { serve } from "@/app/_shared/worker/serve";
-import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
-import { createSoloRun } from "@/lib/simulator/playback/solo";
+import { createSoloRun, type Moment } from "@/lib/simulator/playback/solo";
 import { type DesignVerdict, judgeDesign, type SearchProgress } from "@/lib/teaching/challenge/design/judge";
 import type { Brief, Design } from "@/lib/teaching/challenge/design/schema";
 
 export type DesignRequest = { readonly brief: Brief; readonly design: Design };
 /** `frames` show the counterexample on the map. */
-export type Judgement = DesignVerdict & { readonly frames: readonly PodSnapshot[] };
+export type Judgement = DesignVerdict & { readonly frames: readonly Moment[] };
 
 const startUpMs = 1000;
 
@@ -14,5 +13,5 @@ serve<DesignRequest, Judgement, SearchProgress>(({ brief, design }, onProgress) 
   const verdict = judgeDesign(brief, design, { onProgress });
   const scenario = verdict.counterexample?.scenario;
   const moments = scenario ? createSoloRun(scenario, scenario.durationMs).moments() : [];
-  return { ...verdict, frames: moments.flatMap(({ atMs, snapshot }) => (atMs < startUpMs ? [] : snapshot)) };
+  return { ...verdict, frames: moments.filter(({ atMs }) => atMs >= startUpMs) };
 });

@@ -23,8 +23,8 @@ import { FixResult } from "./fix-result";
 import type { RepairedRun } from "./repaired-run";
 import { isRevealed, NextSteps } from "./solved";
 import { Stage } from "./stage";
+import { useAttemptPlayhead } from "./use-attempt-playhead";
 import type { Game } from "./use-game";
-import { usePlayhead } from "./use-playhead";
 import { type Simulate, useSimulation } from "./use-simulation";
 
 /** After a successful attack, the student picks a setting to stop it. */
@@ -202,7 +202,7 @@ function Replay({
   readonly onClose: () => void;
 }) {
   const endMs = scenarioOf(attempt).durationMs;
-  const [atMs] = usePlayhead(simulation, moveAtMs(attempt.challenge, 0), endMs);
+  const { atMs } = useAttemptPlayhead(attempt, simulation, moveAtMs(attempt.challenge, 0), endMs);
   const isOver = atMs === endMs;
   useEffect(() => {
     if (isOver && closesAtEnd) onClose();

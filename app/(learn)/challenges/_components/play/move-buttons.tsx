@@ -1,6 +1,7 @@
 import { isAway } from "@/app/_shared/board/rows";
 import { nodeName } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
+import { frameAt } from "@/lib/simulator/playback/playhead";
 import { moveAtMs } from "@/lib/teaching/challenge/attempt";
 import type { AttemptFrame } from "@/lib/teaching/challenge/frames";
 import { type Move, maxMoves } from "@/lib/teaching/challenge/schema";
@@ -30,8 +31,7 @@ type Props = {
 
 /** The moves that act on exactly these sites: one site, the link between two or, with none, the whole cluster. */
 export function MoveButtons({ game: { challenge, state, play, playback }, sites, className }: Props) {
-  const nextMoveMs = moveAtMs(challenge, state.moves.length);
-  const frame = playback.simulation?.frames.findLast(({ atMs }) => atMs <= nextMoveMs);
+  const frame = frameAt(playback.simulation?.frames ?? [], moveAtMs(challenge, state.moves.length));
   const isOwn = (move: Move) => String(targetsOf(move).toSorted()) === String(sites.toSorted());
   // A button's place shows its target, so only screen readers need these words.
   const place = new RegExp(`( (?:in|from|between) ${sites.map(nodeName).join(" and ")}(?! and))`);

@@ -1,6 +1,7 @@
 import { type ComponentProps, type ReactNode, useState } from "react";
 import { OutageCard } from "@/app/_shared/player/outage-card";
 import { cx } from "@/app/_shared/ui/cx";
+import { frameAt } from "@/lib/simulator/playback/playhead";
 import { moveAtMs } from "@/lib/teaching/challenge/attempt";
 import { maxMoves } from "@/lib/teaching/challenge/schema";
 import type { Simulation } from "./attempt-worker";
@@ -30,7 +31,7 @@ export function Stage({ banner, renderMoves = () => null, ...playback }: Props) 
   const isOver = atMs === simulation?.frames.at(-1)?.atMs;
   const [selectedMs, select] = useState<number | null>(null);
   if (!isOver && selectedMs !== null) select(null);
-  const frame = simulation?.frames.findLast((each) => each.atMs <= (selectedMs ?? atMs));
+  const frame = frameAt(simulation?.frames ?? [], selectedMs ?? atMs);
   const turns = turnsOf(playback);
   const last = turns.at(-1);
   const selection =

@@ -3,7 +3,7 @@ import { useChallengeProgress } from "@/app/(learn)/_shared/progress/use-progres
 import { type Attempt, moveAtMs, movesOf, scenarioOf } from "@/lib/teaching/challenge/attempt";
 import type { Challenge, Fix, Move } from "@/lib/teaching/challenge/schema";
 import { freshState, loadPlayState, type PlayState, savePlayState } from "./play-state";
-import { usePlayhead } from "./use-playhead";
+import { useAttemptPlayhead } from "./use-attempt-playhead";
 import { useSimulation, useSimulator } from "./use-simulation";
 
 export type Game = ReturnType<typeof useGame>;
@@ -24,7 +24,7 @@ export function useGame(challenge: Challenge) {
   const { simulate, error } = useSimulator();
   const { latest, current } = useSimulation(simulate, attempt);
   const untilMs = answer === "run" ? scenarioOf(attempt).durationMs : moveAtMs(challenge, moves.length);
-  const [atMs, seek] = usePlayhead(current, untilMs, untilMs);
+  const { atMs, do: control } = useAttemptPlayhead(attempt, current, untilMs, untilMs);
   const result = answer === "run" && atMs === untilMs ? current : null;
 
   const recordResult = useEffectEvent((won: boolean) =>
@@ -61,7 +61,7 @@ export function useGame(challenge: Challenge) {
     reveal() {
       record({ revealed: true, ...(holds && { holds }) });
       update({ moves: challenge.solution ?? [], answer: holds ? "holds" : "run", isRevealed: true });
-      seek(moveAtMs(challenge, 0));
+      control({ do: "go", atMs: moveAtMs(challenge, 0) });
     },
     chooseFix({ id, result }: Fix) {
       if (result === "stops") record({ fix: id });

@@ -2,13 +2,20 @@
 import { Pause, Play } from "lucide-react";
 import { useEffect, useState } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
+import { usePlayhead } from "@/app/_shared/player/use-playhead";
 import { clockTime } from "@/app/_shared/ui/format";
 import { seconds } from "@/lib/protocol/format";
 import type { ComparisonFrame } from "@/lib/teaching/compare/frames";
-import { architectures, type SituationId, situationIds, situations } from "@/lib/teaching/compare/situations";
+import {
+  type Architecture,
+  architectures,
+  type SituationId,
+  situationIds,
+  situations,
+} from "@/lib/teaching/compare/situations";
 import type { FramePair } from "./compare-worker";
 import { Half } from "./half";
-import { usePlayback } from "./use-playback";
+import { useFrames } from "./use-frames";
 
 export function Comparison() {
   const [id, setId] = useState<SituationId>("normal-day");
@@ -44,8 +51,19 @@ export function Comparison() {
 }
 
 function Experiment({ id }: { readonly id: SituationId }) {
-  const { pair, trafficOf, error, isPlaying, atMs, stepMs, seek, toggle } = usePlayback(id);
   const { setup, script, speed } = situations[id];
+  const pace = speed ?? 1;
+  const { pairs, error } = useFrames(id);
+  const playhead = usePlayhead(pairs, { untilMs: script.durationMs, paceAt: () => pace, isSkippable: true });
+  const { frame: pair, isPlaying } = playhead;
+  const atMs = pair?.atMs ?? 0;
+  const stepMs = pairs[0]?.atMs ?? 0;
+  const trafficOf = (half: Architecture) => ({
+    flights: pairs.flatMap((each) => each[half].flights),
+    nowMs: isPlaying ? playhead.atMs : atMs,
+    untilMs: playhead.nextMs,
+    speed: isPlaying ? pace : 0,
+  });
   if (error !== null) return <p role="alert">{error}</p>;
   const time = speed === undefined ? clockTime(atMs) : `${atMs} ms`;
   const Icon = isPlaying ? Pause : Play;
@@ -56,7 +74,7 @@ function Experiment({ id }: { readonly id: SituationId }) {
           type="button"
           aria-label={isPlaying ? "Pause playback" : "Play"}
           className="grid size-11 md:size-12 shrink-0 place-items-center rounded-2xl bg-text text-canvas"
-          onClick={toggle}
+          onClick={() => playhead.do(isPlaying ? { do: "pause" } : { do: "play", speed: 1 })}
         >
           <Icon aria-hidden="true" className="size-4 fill-current" />
         </button>
@@ -69,7 +87,10 @@ function Experiment({ id }: { readonly id: SituationId }) {
           max={script.durationMs}
           value={atMs}
           className="h-11 min-w-0 grow cursor-pointer accent-text"
-          onChange={({ target }) => seek(target.valueAsNumber)}
+          onChange={({ target }) => {
+            playhead.do({ do: "pause" });
+            playhead.do({ do: "go", atMs: target.valueAsNumber });
+          }}
         />
         <b className="text-words font-strong whitespace-nowrap tabular-nums">{time}</b>
       </div>

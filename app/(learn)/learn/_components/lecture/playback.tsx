@@ -1,5 +1,6 @@
 import { Pause, Play } from "lucide-react";
-import { type ReactNode, useEffect, useState } from "react";
+import { type ReactNode, useState } from "react";
+import { usePlayhead } from "@/app/_shared/player/use-playhead";
 import { Button } from "@/app/_shared/ui/button";
 import { clockTime } from "@/app/_shared/ui/format";
 import { Narrator } from "@/app/_shared/ui/narrator";
@@ -24,65 +25,61 @@ type Props = {
 
 /** Plays a recorded act in real time, and waits for the reader before each fault. */
 export function ActPlayback({ act, frames, flights, back, onEnd, children }: Props) {
-  const [at, setAt] = useState(0);
   const [stop, setStop] = useState(() => stopFrom(frames, 0));
-  const [isPaused, setPaused] = useState(false);
-  const podAt = (index: number) => must(frames[index], "a frame").pod;
-  const pod = podAt(at);
-  const isWaiting = at === stop;
-  const frameMs = isWaiting || isPaused ? null : podAt(at + 1).nowMs - pod.nowMs;
-  useEffect(() => {
-    if (frameMs === null) return;
-    const timer = setTimeout(() => setAt(at + 1), frameMs);
-    return () => clearTimeout(timer);
-  }, [at, frameMs]);
-
   const stopFrame = must(frames[stop], "a frame");
+  const playhead = usePlayhead(frames, { untilMs: stopFrame.atMs });
+  const { atMs, nextMs, isPlaying } = playhead;
+  const { pod, step } = must(playhead.frame, "a frame");
+  const isWaiting = atMs === stopFrame.atMs;
+  const play = () => playhead.do({ do: "play", speed: 1 });
   const label = buttonLabelAt(stopFrame);
   function proceed(): void {
     if (!isWaiting) return;
-    setPaused(false);
     if (stopFrame.action === undefined) onEnd();
-    else setStop(stopFrom(frames, stop + 1));
+    else {
+      setStop(stopFrom(frames, stop + 1));
+      play();
+    }
   }
 
   const { headline, footer } = frameCaptionsOf(act, pod);
   const time = clockTime(pod.nowMs);
   return (
     <>
-      <StepTrail act={act} step={must(frames[at], "a frame").step === "break" ? "Break" : "See"} />
+      <StepTrail act={act} step={step === "break" ? "Break" : "See"} />
       <div className="max-lg:min-h-22">
         <StepHeading>{headline}</StepHeading>
         <p className="mt-2 min-h-lh">{footer}</p>
       </div>
       <div className="min-h-64">
-        <ActStage act={act} pod={pod} flights={flights} frameMs={frameMs} />
+        <ActStage act={act} pod={pod} flights={flights} frameMs={isPlaying ? nextMs - pod.nowMs : null} />
       </div>
       <Prose text={act.intro} />
       <p className="text-base text-muted">{children}</p>
       <div className={`${actionsClass} tall:sticky bottom-0 bg-canvas py-2`}>
         <div className="flex w-full items-center gap-3 text-base">
           <Button
-            aria-label={isPaused ? "Play" : "Pause playback"}
+            aria-label={isPlaying ? "Pause playback" : "Play"}
             disabled={isWaiting}
-            onClick={() => setPaused(!isPaused)}
+            onClick={isPlaying ? () => playhead.do({ do: "pause" }) : play}
           >
-            {isPaused ? <Play aria-hidden className="size-4" /> : <Pause aria-hidden className="size-4" />}
+            {isPlaying ? <Pause aria-hidden className="size-4" /> : <Play aria-hidden className="size-4" />}
           </Button>
           <input
             type="range"
             aria-label="Time"
             aria-valuetext={time}
-            max={frames.length - 1}
-            value={at}
-            onChange={({ target }) => setAt(Math.min(stop, target.valueAsNumber))}
+            max={frames.at(-1)?.atMs}
+            step="any"
+            value={atMs}
+            onChange={({ target }) => playhead.do({ do: "go", atMs: target.valueAsNumber })}
             className="h-8 min-w-0 flex-1 accent-text"
           />
           <span className="tabular-nums">{time}</span>
           <Button
             aria-disabled={isWaiting}
             className="w-30 px-0! aria-disabled:border-transparent aria-disabled:bg-transparent"
-            onClick={() => setAt(stop)}
+            onClick={() => playhead.do({ do: "go", atMs: stopFrame.atMs })}
           >
             {isWaiting ? "Your turn" : "Skip ahead"}
           </Button>
