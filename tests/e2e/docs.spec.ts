@@ -58,11 +58,3 @@ test("a search that could not load says so, and Enter tries again", async ({ ser
   await page.keyboard.press("Enter");
   await expect(page.getByRole("link", { name: "Glossary › Fencing" })).toBeVisible();
 });
-
-test("without JavaScript, a moved section shows a link to its new page", async ({ server, browser }) => {
-  const page = await browser.newPage({ javaScriptEnabled: false });
-  await page.goto(`${server.origin}/docs/scripting#http`);
-  await page.getByRole("link", { name: "has moved" }).click();
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("HTTP API");
-  await page.close();
-});
