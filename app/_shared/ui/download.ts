@@ -1,9 +1,9 @@
 /** The browser may still be showing a save dialog or reading the blob long after the click. */
 const revokeAfterMs = 60_000;
 
-/** Saves text as a file, without contacting the server. */
-export function download(name: string, text: string, type = "application/json"): void {
-  const url = URL.createObjectURL(new Blob([text], { type }));
+/** Saves text or a picture as a file, without contacting the server. */
+export function download(name: string, content: string | Blob, type = "application/json"): void {
+  const url = URL.createObjectURL(new Blob([content], { type }));
   const link = document.createElement("a");
   link.href = url;
   link.download = name;

@@ -5,6 +5,7 @@ import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { ExperimentsReport } from "@/lib/protocol/lab/experiment";
 import { takeawayFor } from "@/lib/teaching/glossary/glossary";
+import { Downloadable } from "./downloadable";
 
 /** The class report of a lab without a lesson, for screen and print. */
 export function ExperimentsSheet({
@@ -49,7 +50,9 @@ export function ExperimentsSheet({
               return (
                 <div key={slide}>
                   {rule && <h3 className="mt-3 font-strong">{takeawayFor(rule).term}</h3>}
-                  <ExperimentPictures experiment={experiment} slide={slide} />
+                  <Downloadable name={`experiment-${experiment.id}-${slide}`}>
+                    <ExperimentPictures experiment={experiment} slide={slide} />
+                  </Downloadable>
                 </div>
               );
             })}

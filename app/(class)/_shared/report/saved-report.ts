@@ -29,7 +29,11 @@ function unlink(link: HTMLAnchorElement): void {
 
 /** Serialises the report as a standalone HTML file with inline styles and no scripts. */
 export function toStandaloneHtml(sheet: HTMLElement, title: string): string {
-  const styles = [...document.styleSheets].flatMap((sheet) => rulesOf(sheet)).join("\n");
+  // Web fonts are omitted to keep the file small; system fonts will do.
+  const styles = pageRules()
+    .filter((rule) => !(rule instanceof CSSFontFaceRule))
+    .map(({ cssText }) => cssText)
+    .join("\n");
   const page = document.implementation.createHTMLDocument(title);
   page.documentElement.lang = "en";
   const meta = page.createElement("meta");
@@ -46,14 +50,13 @@ export function toStandaloneHtml(sheet: HTMLElement, title: string): string {
   return `<!doctype html>\n${page.documentElement.outerHTML}`;
 }
 
-/** Omits web fonts to keep the file small; system fonts will do. */
-function rulesOf(sheet: CSSStyleSheet): readonly string[] {
-  try {
-    return [...sheet.cssRules]
-      .filter((rule) => !(rule instanceof CSSFontFaceRule))
-      .map(({ cssText }) => cssText);
-  } catch {
-    // Style sheets injected by browser extensions cannot be read.
-    return [];
-  }
+export function pageRules(): readonly CSSRule[] {
+  return [...document.styleSheets].flatMap((sheet) => {
+    try {
+      return [...sheet.cssRules];
+    } catch {
+      // Style sheets injected by browser extensions cannot be read.
+      return [];
+    }
+  });
 }

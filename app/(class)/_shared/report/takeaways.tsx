@@ -4,6 +4,7 @@ import { TextMergeFigure } from "@/app/_shared/mechanisms/text-merge";
 import { accountOf } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { Downloadable } from "./downloadable";
 import type { ReportAct } from "./tables";
 
 /** Each act's key concept with its picture, or else its figures. */
@@ -67,10 +68,14 @@ function Takeaway({
         <div className="max-w-200 text-label sheet:col-start-2">
           {act.result.sentence && (
             <div className="mb-4">
-              <TextMergeFigure merge={act.result.sentence} nameOf={nameOf} own={own} />
+              <Downloadable name={`${act.id}-text`}>
+                <TextMergeFigure merge={act.result.sentence} nameOf={nameOf} own={own} />
+              </Downloadable>
             </div>
           )}
-          <MechanismDiagram data={summary.mechanism} nameOf={nameOf} own={own} />
+          <Downloadable name={act.id}>
+            <MechanismDiagram data={summary.mechanism} nameOf={nameOf} own={own} />
+          </Downloadable>
         </div>
       )}
     </li>

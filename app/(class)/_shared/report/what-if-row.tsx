@@ -3,6 +3,7 @@ import { countAll } from "@/app/_shared/results/prediction-text";
 import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { cityOf } from "@/lib/protocol/format";
 import type { Experiment } from "@/lib/protocol/lab/experiment";
+import { Downloadable } from "./downloadable";
 import { CorrectCount, TopPrediction } from "./prediction-cells";
 
 /** The cells of an experiment's row in the table of acts. */
@@ -35,7 +36,9 @@ export function WhatIfCells({ experiment }: { readonly experiment: Experiment })
         <summary className="w-fit cursor-pointer text-base text-muted">How it happened</summary>
         <div className="grid grid-cols-1 gap-3 py-3">
           {slidesOf(experiment).map((slide) => (
-            <ExperimentPictures key={slide} experiment={experiment} slide={slide} />
+            <Downloadable key={slide} name={`experiment-${experiment.id}-${slide}`}>
+              <ExperimentPictures experiment={experiment} slide={slide} />
+            </Downloadable>
           ))}
         </div>
       </details>

@@ -32,7 +32,7 @@ export function Systems({ lab, acts }: { readonly lab: LabSnapshot; readonly act
           <Headline>{closingHeadline(acts)}</Headline>
           {token !== undefined &&
             (origin === null ? (
-              <p className="w-150 shrink-0 pt-20 pr-24 text-right font-strong text-wall-foot portrait:hidden">
+              <p className="w-112 shrink-0 pt-16 pr-24 text-right font-strong text-wall-foot portrait:hidden">
                 {saveReportAdvice}
               </p>
             ) : (
