@@ -11,7 +11,7 @@ import { playAct } from "@/lib/teaching/rehearsal/play";
 
 const lesson = must(lessonNamed("routing"), "the lesson");
 
-function play(id: string, students: number, change: Partial<Act> = {}) {
+function play(id: string, students: number, change: Partial<Act> = {}, everyTicks = 20) {
   const act = must(
     lesson.acts.find((each) => each.id === id),
     id,
@@ -24,7 +24,7 @@ function play(id: string, students: number, change: Partial<Act> = {}) {
     isBrief: true,
     look(_state, snapshot) {
       ticks += 1;
-      const routing = ticks % 20 === 0 ? snapshot().live?.routing : undefined;
+      const routing = ticks % everyTicks === 0 ? snapshot().live?.routing : undefined;
       if (routing?.kind === "routing") live.push(routing);
     },
   });
@@ -62,8 +62,10 @@ describe.each([3, 13])("with %i students", (students) => {
         const served = clients.filter((group) => group.site === site && group.isServed);
         expect(countOf(served)).toBeLessThanOrEqual(savedLately(site, atMs, 2_500));
       }
+    // The client in the offline primary's own city is left out.
+    const count = id === "by-name" ? students - 1 : students;
     expect(picture.clients).toEqual([
-      { site: picture.sites[isServed && id !== "two-balancers" ? 1 : 0]?.site, isServed, count: students },
+      { site: picture.sites[isServed && id !== "two-balancers" ? 1 : 0]?.site, isServed, count },
     ]);
     const [group] = picture.clients;
     expect(savedLately(group?.site ?? "", picture.atMs, 2_500)).toBe(isServed ? students : 0);
@@ -75,8 +77,7 @@ describe.each([3, 13])("with %i students", (students) => {
     const missing = (frames: readonly Routing[]) => frames.map(({ counter }) => counter?.missingInClass ?? 0);
     expect(new Set(missing(live.filter(({ moved }) => moved === 0)))).toEqual(new Set([0]));
     expect(missing(live).at(-1)).toBeGreaterThan(0);
-    const { votes, saved, total } = must(picture.counter, "a counter");
-    expect(total).toBeLessThan(saved);
+    const { votes } = must(picture.counter, "a counter");
     expect(votes.some(({ isLost }) => isLost)).toBe(true);
     const paths = ledger.map(({ seat }) =>
       ledger.flatMap((each) => (each.seat === seat ? each.site : [])).join(),
@@ -91,4 +92,11 @@ test.each(["rerouting", "last-client"] as const)("the former picture %s draws th
 
 test("an act's own change of settings does not count as another system", () => {
   expect(play("clients-move", 3).result.notes.system).toBeNull();
+});
+
+test("no client is served from the moment that the only load balancer is down", () => {
+  const { live } = play("one-balancer", 3, {}, 1);
+  const shut = live.filter(({ router }) => router.is === "balancers" && router.down === 1);
+  expect(shut.length).toBeGreaterThan(100);
+  expect(shut.flatMap(({ clients }) => clients.filter(({ isServed }) => isServed))).toEqual([]);
 });

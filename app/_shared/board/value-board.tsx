@@ -102,7 +102,7 @@ export function valueRowsOf(context: Context): ValueRow[] {
     const text = formatValueForDisplay(resolution.value, nameOf, maxValueChars);
     rows.push({ title: `${nameOf(resolution.site)} decided`, notes: [], cells: [[{ text, look: "newer" }]] });
   }
-  return rows.length > 0 ? rows : [{ ...mergedHeadOf(values), cells: [[{ ...empty, text: "not set yet" }]] }];
+  return rows.length > 0 ? rows : [{ ...mergedHeadOf(values), cells: [[]] }];
 }
 
 const headEms = { seats: 7.2, set: 9.6, register: 20 };

@@ -56,8 +56,7 @@ function siteBoxesOf({ sites, otherReplicas, clients }: Routing, nameOf: NameOf)
 /** Clients connect to the sites themselves, so each group is drawn opposite its site. */
 function directRoutes({ router, clients, counter }: Routing, sites: readonly Box[], nameOf: NameOf): Layout {
   if (counter !== undefined) {
-    const note = `${formatCount(counter.saved, "vote")} saved, counter\u00a0at\u00a0${counter.total}`;
-    const from: Box = { column: "clients", at: 50, title: "One client", note };
+    const from: Box = { column: "clients", at: 50, title: "One client", note: "has its own counter" };
     const used = sites.filter((box) => counter.votes.some(({ site }) => site === box.site?.site));
     return { boxes: [from], wires: used.map((to) => ({ from, to, look: "served" })) };
   }
@@ -94,7 +93,7 @@ function sharedRoute(routing: Routing, sites: readonly Box[], nameOf: NameOf): L
   const from: Box = {
     column: "clients",
     at: 50,
-    title: formatCount(count, "client"),
+    title: count === 0 ? "Clients" : formatCount(count, "client"),
     note: all === 1 ? "one address" : `${all} addresses`,
   };
   const routers = Array.from(

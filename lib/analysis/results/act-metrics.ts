@@ -102,6 +102,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const hasMerged = haveMet(groupBySide(evidence.divergence, savedWrites));
   const votes = mergeOf(evidence.divergence, evidence, apart);
   const { recovery } = reportedRecoveries(history, lost).findLast(({ atMs }) => atMs <= endMs) ?? {};
+  const primary = history.views().findLast(({ atMs }) => atMs <= endMs)?.primary ?? null;
   const crashed = [...partitions.gone()];
   const result: MeasuredResult = {
     untilMs: endMs,
@@ -126,7 +127,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     waits: {
       worstMs: evidence.worstMs,
       customersWaitMs,
-      lastClientMs: evidence.rerouting.read(endMs, failover?.to ?? null)?.ms ?? null,
+      lastClientMs: evidence.rerouting.read(endMs, failover?.to ?? primary)?.ms ?? null,
       writeP50Ms,
       latencies: [],
       wasInterrupted: wasInterrupted(evidence),

@@ -310,8 +310,6 @@ export const mechanismSchema = z.discriminatedUnion("kind", [
     /** Present if each student has a counter of their own. All but `missingInClass` is about one student. */
     counter: z.optional(
       z.object({
-        saved: count,
-        total: count,
         /** Consecutive votes, with the total that each returned. */
         votes: z.array(z.object({ site, total: count, isLost: z.boolean() })),
         /** The saved votes that the students' latest totals do not include. */

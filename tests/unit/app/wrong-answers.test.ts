@@ -41,7 +41,7 @@ test("when one total overwrites another, the receipt explains how to keep every 
 });
 
 test("a receipt does not give away a later act about CRDTs", async () => {
-  expect(await textOf("seat-lost-to-the-other-side")).toContain("See what a CRDT keeps");
+  expect(await textOf("seat-lost-to-the-other-side")).toContain("Compare the merge rules");
   const receipt = await textOf("seat-lost-before-the-crdt-act");
   expect(receipt).toContain("8 votes");
   expect(receipt).not.toContain("CRDT");

@@ -5,6 +5,7 @@ import { runningBalancers } from "../../../protocol/balancers";
 import type { Cluster } from "../../../protocol/cluster";
 import { everySiteWrites } from "../../../protocol/deciders";
 import type { MechanismOf } from "../../../protocol/lab/mechanism";
+import { cityOfSeat } from "../../../protocol/seat-name";
 import { areSevered, type Condition, conditionAt, stalledMs, stopOf } from "../../history/cluster/conditions";
 import { stillTryingMs } from "../../results/rerouting";
 import type { RoutedWrite } from "../../results/routed-writes";
@@ -39,7 +40,15 @@ export function routingAt(sources: Sources, atMs: number, isLive: boolean): Rout
     if (stop !== null || areSevered(condition, site, "coordinator")) return "unreachable";
     return isMultiWriter ? "active" : site === view?.primary ? "primary" : "replica";
   }
-  const clients = groupsOf(trying, atMs, (site) => ["down", "unreachable"].includes(stateOf(site)));
+  const isAway = (site: string) => ["down", "unreachable"].includes(stateOf(site));
+  const isShut = router.is === "balancers" && router.down === router.all;
+  // Under DNS a client is drawn at its site. One in a failed site's own city may be offline with it, as in `rerouting`.
+  const isDrawn = ({ 0: first }: readonly RoutedWrite[]) =>
+    router.is !== "dns" ||
+    !view.members.some((site) => isAway(site) && site === cityOfSeat(first?.seat ?? ""));
+  const clients = groupsOf(trying.filter(isDrawn), atMs, (site) => isShut || isAway(site)).filter(
+    ({ site }) => site !== null || router.is !== "dns",
+  );
   const primaries = isMultiWriter ? [] : [...new Set(views.map(({ primary }) => primary).reverse())];
   const involved = [...primaries.filter(Boolean).slice(0, 2), ...clients.map(({ site }) => site)];
   const isSmall = view.members.length <= (isMultiWriter ? maxSites : 2);
@@ -116,14 +125,11 @@ function counterOf(
   const losers = isLive ? [] : candidates.filter((each) => firstLossIn(each) >= 0);
   // A move can also overwrite earlier votes, which is harder to follow.
   const votes = losers.find((each) => firstLossIn(each) >= firstMoveIn(each)) ?? losers[0] ?? candidates[0];
-  const latest = votes?.at(-1);
-  if (votes === undefined || latest === undefined) return undefined;
+  if (votes === undefined) return undefined;
   const firstMove = firstMoveIn(votes);
   const from = Math.max(0, isLive || firstMove < 0 ? votes.length - maxVotes : firstMove - maxVotes / 2);
   const missing = all.map(votesOf).map((each) => Math.max(0, each.length - (each.at(-1)?.total ?? 0)));
   return {
-    saved: votes.length,
-    total: latest.total,
     votes: votes.slice(from, from + maxVotes),
     missingInClass: missing.reduce((sum, count) => sum + count, 0),
   };

@@ -99,7 +99,7 @@ export const fourLoseTwo: LibraryAct = {
   seeMs: 6000,
   result: "failover",
   takeaway: takeawayFor("fault-tolerance"),
-  row: { label: "Downtime when two of four crashed", figure: "downtime" },
+  row: { label: "Two of four crashed: down until we restarted them", figure: "downtime" },
   expect: [
     { metric: "sidesThatSaved", equals: 0 },
     { metric: "downMs", atLeast: 11_000 },
@@ -127,7 +127,7 @@ export const fiveLoseTwo: LibraryAct = {
     truth: { metric: "sidesThatSaved", upTo: [0, 1] },
   },
   takeaway: takeawayFor("leader-election"),
-  row: { label: "Downtime when two of five crashed", figure: "downtime" },
+  row: { label: "Two of five crashed: down until the election", figure: "downtime" },
   expect: [
     { metric: "sidesThatSaved", equals: 1 },
     { metric: "downMs", atLeast: 2000, atMost: 8000 },

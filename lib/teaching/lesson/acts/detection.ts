@@ -86,7 +86,7 @@ export const plannedFailback: LibraryAct = {
     "It restarts as a replica, and catches up. Then an operator swaps the roles.",
   ],
   predict: {
-    ask: "Failover takes about eight seconds. How long does a planned failback to the repaired server take?",
+    ask: "Failover takes about eight seconds. For how long does the planned swap back pause writes?",
     answers: ["Much less", "About the same", "Much longer"],
     whyNot: [
       "",

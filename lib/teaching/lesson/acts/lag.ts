@@ -100,10 +100,10 @@ export const remoteApply: LibraryAct = {
   },
   premises: [
     "The primary says “saved” only once every replica has applied the write.",
-    "Each replica takes at least 1.5 s to do that.",
+    "After a few seconds, we slow each replica down to at least 1.5 s a write.",
   ],
   predict: {
-    ask: "Who sees “saved” within a second?",
+    ask: "Once the replicas are slow, who sees “saved” within a second?",
     answers: ["Nobody", "Everybody"],
     whyNot: ["", "Every write waits for the slowest replica."],
     truth: { metric: "answeredWithin1sShare", upTo: [0.5, 1] },

@@ -30,22 +30,17 @@ export const runYourMerge: LibraryAct = {
   task: { do: "none", ask: "Watch your cart." },
   say: {
     predict:
-      "Every site now resolves conflicts with one of your functions. We start by packing a stove and a tent.",
-    break:
-      "The network is partitioned. One side removes both and adds bread. The other adds a torch, and the stove again.",
+      "Every site now resolves conflicts with one of your functions, or the model answer if there is none. We pack a tent.",
+    break: "The network is partitioned. One side removes the tent and adds bread. The other adds a torch.",
     see: "Your function will receive both carts and their ancestor. What will it return?",
-    explain:
-      "A three-way merge cannot see that the stove was added again. This CRDT tags each addition, so it can, and the addition wins.",
+    explain: "The ancestor shows that the tent was removed, and that the bread and the torch were added.",
   },
   break: [
-    changeCart("$leader", "add", "Stove", 0),
-    changeCart("$leader", "add", "Tent", 1000),
+    changeCart("$leader", "add", "Tent", 0),
     { afterMs: 3000, do: "partition", groups: [["$few"]] },
-    changeCart("$few", "remove", "Stove"),
-    changeCart("$few", "remove", "Tent", 1500),
+    changeCart("$few", "remove", "Tent"),
     changeCart("$few", "add", "Bread", 1500),
     changeCart("$many", "add", "Torch"),
-    changeCart("$many", "add", "Stove", 1500),
   ],
   seeMs: 10_000,
   result: "merge",

@@ -66,7 +66,7 @@ export const virtualIp: LibraryAct = {
     predict:
       "Now clients connect to a virtual IP: a single address that moves to whichever server is the primary.",
     break: "The primary has crashed. Keep voting.",
-    see: "Keep voting, and count the seconds.",
+    see: "Count the seconds.",
     explain:
       "The address stayed the same, so clients had nothing to look up. But a virtual IP can move only within one subnet.",
   },
@@ -104,7 +104,7 @@ export const byProxy: LibraryAct = {
     predict:
       "Now clients connect through a load balancer. It checks each server every second, and trusts a new primary after two checks.",
     break: "The primary has crashed. Keep voting.",
-    see: "Keep voting, and count the seconds.",
+    see: "Count the seconds.",
     explain:
       "Clients waited for the failover, and then for the health checks. They had no cached address to wait out.",
   },
@@ -131,9 +131,10 @@ export const openConnection: LibraryAct = {
   ...common,
   id: "open-connection",
   title: "A stale connection",
-  figures: ["clients-wait"],
+  // In a hall, some students first vote after the switchover, and so connect to the new primary.
+  figures: ["last-client"],
   cluster: { preset: "postgres-async", route: { dnsTtlMs: 5000 }, writeAt: "reject" },
-  headlines: [{ text: "They are still waiting." }],
+  headlines: [{ text: "It is still waiting." }],
   say: {
     predict:
       "Nothing crashes this time. An operator promotes a replica, and the old primary keeps running as a replica.",
@@ -155,13 +156,13 @@ export const openConnection: LibraryAct = {
       "An open connection never repeats the DNS lookup.",
       "",
     ],
-    truth: { metric: "customersWaitMs", upTo: [3000, 12_000, 3_600_000] },
+    truth: { metric: "lastClientMs", upTo: [3000, 12_000, 3_600_000] },
   },
   break: [{ ...afterFirstWrites, do: "promote", site: "$random" }],
   seeMs: 16_000,
   takeaway: takeawayFor("stale-connection"),
-  row: { label: "Wait on a stale connection, until we stopped", figure: "clients-wait" },
-  expect: [{ metric: "customersWaitMs", atLeast: 13_000 }],
+  row: { label: "Wait on a stale connection, until we stopped", figure: "last-client" },
+  expect: [{ metric: "lastClientMs", atLeast: 13_000 }],
 };
 
 const canYouVote: Omit<Question, "ask"> = {
@@ -264,7 +265,7 @@ export const clientsMove: LibraryAct = {
   writesPerSec: 150,
   say: {
     predict:
-      "Two sites accept writes. At first each client sticks to one of them, and then we turn sticky sessions off.",
+      "Two sites accept writes. At first each client sticks to one of them, and then either may get its vote.",
     break: "Replication now takes five seconds. In a moment, clients start to move.",
     see: "Keep voting. If you are a client, which site saves your vote now?",
     explain:
@@ -284,7 +285,8 @@ export const clientsMove: LibraryAct = {
   break: [slowReplication, { afterMs: 8000, do: "configure", cluster: { route: "round-robin" } }],
   seeMs: 15_000,
   result: "failover",
-  takeaway: takeawayFor("sticky-session"),
+  takeaway: takeawayFor("lost-update"),
+  remedy: takeawayFor("sticky-session"),
   row: { label: "Saved votes lost once clients moved", figure: "lost-writes" },
   expect: [{ metric: "lostShare", atLeast: 0.02 }],
 };

@@ -59,7 +59,7 @@ const fiveNines = bundle({
       { label: "Automatic failover", cells: measured(automatic, "downtime") },
       { label: "Active-active", cells: measured(activeSiteCrashes, "downtime") },
     ],
-    source: "Our people were ready; on call, they may be asleep",
+    source: "Our operators were watching. A person on call needs minutes",
   },
   topics: ["Availability", "High availability", "RTO", "Failover", "Active-active", "Durability"],
   objectives: [
@@ -88,7 +88,7 @@ const standbys = bundle({
   title: "Standbys and load",
   line: "Cold, warm and hot standbys, overload, headroom",
   opening: "What do you gain from more sites?",
-  conclusion: "If they are running: a short failover and room for reads, but less for writes.",
+  conclusion: "If they are running, a short failover and more capacity: far more for reads than for writes.",
   summary: {
     columns: ["In this class"],
     rows: [

@@ -107,11 +107,11 @@ const activePassiveOrActiveActive = bundle({
         ],
       },
       {
-        label: "Downtime in a crash (RTO)",
+        label: "Downtime in a crash",
         cells: [...measured(primaryCrashes, "downtime"), ...measured(activeSiteCrashes, "downtime")],
       },
       {
-        label: "Lost in a crash (RPO)",
+        label: "Lost in a crash",
         cells: ["unreplicated writes", "unreplicated writes"],
         act: primaryCrashes.id,
       },

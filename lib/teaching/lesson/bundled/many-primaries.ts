@@ -4,7 +4,7 @@ import { oneCart, tentIsBack, tentStaysOut } from "../acts/carts";
 import { definitions } from "../acts/definitions";
 import { runYourMerge, yourMerge } from "../acts/own-merge";
 import { hybridClocks, oldPrice, versionVectors } from "../acts/prices";
-import { bundle } from "./bundled-lesson";
+import { bundle, measured } from "./bundled-lesson";
 
 const group = "Many primaries";
 
@@ -64,6 +64,13 @@ const ownMerge = bundle({
   line: "Conflict resolution in JavaScript, run on every replica",
   opening: "Two versions of a cart conflict. Can you merge them better than a timestamp does?",
   conclusion: "Yes, if you compare both with the cart that they started from.",
+  summary: {
+    columns: ["The same two carts"],
+    rows: [
+      { label: "Last-write-wins", cells: measured(runYourMerge, "merged-lww") },
+      { label: "A merge function", cells: measured(runYourMerge, "merged-own") },
+    ],
+  },
   topics: ["Conflict resolution", "Three-way merge", "Last-write-wins", "Eventual consistency"],
   objectives: [
     "Write a three-way merge that preserves additions and removals.",

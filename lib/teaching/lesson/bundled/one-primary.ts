@@ -25,6 +25,14 @@ const detectors = bundle({
   line: "Heartbeats, timeouts, false failovers",
   opening: "The primary has gone silent. How long should we wait before we replace it?",
   conclusion: "Longer than any harmless gap, and no longer than the downtime that you can accept.",
+  summary: {
+    columns: ["In this class"],
+    rows: [
+      { label: "False failovers with a 2 s timeout", cells: measured(shortTimeout, "false-failovers") },
+      { label: "Failover with an 8 s timeout", cells: measured(plannedFailback, "failover-time") },
+      { label: "Pause for a planned failback", cells: measured(plannedFailback, "failback-time") },
+    ],
+  },
   topics: ["Failure detector", "Heartbeat", "Flapping", "Failover", "Failback", "Switchover", "RTO"],
   objectives: [
     "Explain why a timeout cannot tell a crashed server from an unreachable one.",
@@ -56,7 +64,8 @@ const splitBrain = bundle({
   title: "Split brain and fencing",
   line: "Two primaries at once, and how a lease prevents it",
   opening: "We replace a primary that is only cut off. What if it carries on?",
-  conclusion: "Two primaries write: a lease prevents that, and a synchronous replica the loss.",
+  conclusion:
+    "Two primaries write, unless a lease stops one. Losing no write takes a synchronous replica too.",
   summary: {
     columns: ["Two primaries for", "Saved votes lost"],
     rows: [
@@ -137,6 +146,14 @@ const routing = bundle({
   line: "DNS, virtual IPs, load balancers, sticky sessions",
   opening: "A replica has taken over. How do the clients find it?",
   conclusion: "Through a name, an address or a load balancer, each of which can delay them or fail.",
+  summary: {
+    columns: ["Clients waited"],
+    rows: [
+      { label: "DNS, with a TTL of 30 s", cells: measured(dnsFailover, "last-client") },
+      { label: "A virtual IP", cells: measured(virtualIp, "clients-wait") },
+      { label: "A load balancer", cells: measured(byProxy, "clients-wait") },
+    ],
+  },
   topics: [
     "Failover",
     "DNS failover",

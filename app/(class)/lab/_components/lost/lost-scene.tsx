@@ -82,7 +82,7 @@ export function LostScene({
       footer={footer}
     >
       <MainButton size="plain" disabled={!settled} onClick={canCompare ? onCompare : onContinue}>
-        {canCompare ? "See what a CRDT keeps" : "Continue"}
+        {canCompare ? "Compare the merge rules" : "Continue"}
       </MainButton>
     </Frame>
   );
