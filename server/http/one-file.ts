@@ -8,15 +8,15 @@ import type { Route } from "./router";
 /** The templates of a saved run and of the take-home file, which the page build writes. */
 export const singleFiles = (
   [
-    { entry: "one-file", path: "/solo/one-file.html" },
-    { entry: "take-home", path: "/challenges/take-home.html" },
+    { entry: "one-file", method: "GET", path: "/solo/one-file.html" },
+    { entry: "take-home", method: "GET", path: "/challenges/take-home.html" },
   ] as const
 ).map((each) => ({ ...each, file: join(root, "dist", `${each.entry}.html`) }));
 
 /** Served only as downloads, never rendered from this origin. */
 export const singleFileRoutes = singleFiles.map(
-  ({ path, file }): Route => ({
-    method: "GET",
+  ({ method, path, file }): Route => ({
+    method,
     path,
     async handle({ response }) {
       const page = await readFile(file).catch(() => null);
