@@ -42,7 +42,7 @@ const classes = [
 /** Too slow for the gate: these play every act, exercise or design. */
 const lessons = [
   "tests/sim/{choices,controls,design-briefs,exercise,large-class,lectures-storyboard,load-screens}.test.ts",
-  "tests/sim/{restless-class,storyboard,timelines,unruly-classes,verdicts}.test.ts",
+  "tests/sim/{act-statements,restless-class,storyboard,timelines,unruly-classes,verdicts}.test.ts",
   "tests/unit/app/{learn/challenges/hand-ins,teach/lesson/lesson}.test.ts",
 ];
 /** Too slow for the gate: these play every preset, setting or documented example. */

@@ -93,8 +93,8 @@ test("a label at the end of a full bar stays inside its panel", async ({ page })
   const pods = lab.pods.map((pod) => ({ ...pod, since }));
   await page.setViewportSize({ width: 1024, height: 768 });
   await showFrame(page, { atMs: 0, surface: "projector", lab: { ...lab, pods } }, true);
-  await expect(page.getByText("not confirmed").first()).toBeVisible();
-  expect(await overflowsOn(page, "[data-panel] span:text-is('not confirmed')")).toEqual([]);
+  await expect(page.getByText("timed out").first()).toBeVisible();
+  expect(await overflowsOn(page, "[data-panel] span:text-is('timed out')")).toEqual([]);
 });
 
 test("a tile lights up for a moment when its student writes, but not after a reset", async ({ page }) => {

@@ -153,6 +153,18 @@ describe.each([
     expect(overlapMs).toBeCloseTo(metrics.splitBrainMs, -3);
   });
 
+  test("the fork leaves out the votes that were saved after the two primaries became one", () => {
+    const { result, writes } = rehearse("github-2018", {}, room);
+    if (result.notes.mechanism?.kind !== "fork") throw new Error("no fork was drawn");
+    const { kept } = result.notes.mechanism;
+    const acks = writes.flatMap(({ servedBy, retMs }) => (servedBy === kept.site ? (retMs ?? 0) : []));
+    const lastOfOld = Math.max(
+      ...writes.map(({ servedBy, retMs }) => (servedBy === kept.site ? 0 : (retMs ?? 0))),
+    );
+    expect(kept.writes).toBeGreaterThanOrEqual(acks.filter((atMs) => atMs <= lastOfOld).length);
+    expect(kept.writes).toBeLessThanOrEqual(acks.filter((atMs) => atMs <= lastOfOld + 2000).length);
+  });
+
   test("a lease ends before the successor begins", () => {
     const { result, writes, lanes, span } = draw("fencing-with-a-lease", "lease");
     const { toMs } = span(1, "left");

@@ -17,7 +17,7 @@ export type Block = {
   readonly origin?: string | undefined;
 };
 
-const wordsClass = "pr-[0.5em] @[16em]:whitespace-nowrap";
+const wordsClass = "pr-[0.5em] wrap-normal @[16em]:whitespace-nowrap";
 
 type Props = {
   readonly blocks: readonly Block[];

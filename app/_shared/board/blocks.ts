@@ -13,7 +13,12 @@ export function blocksOf(
 ): readonly Block[] {
   const term = usesConsensus(view.cluster) ? "committed" : "confirmed";
   const cities = sites.map(({ city }) => city);
-  return fold(parts, sides, cities).map(({ state, count, side, origin }): Block => {
+  // Under consensus a write in the total is committed, whether or not its client heard so.
+  const shown = parts.map(
+    (part): Part =>
+      term === "committed" && part.state === "unconfirmed" ? { ...part, state: "kept" } : part,
+  );
+  return fold(shown, sides, cities).map(({ state, count, side, origin }): Block => {
     const figure = `+${count}`;
     const block = { count, figure, origin };
     switch (state) {
@@ -29,8 +34,8 @@ export function blocksOf(
       case "lost":
         return { ...block, fate: state, figure: `${count} lost` };
       case "unconfirmed":
-        // It is in the site's total, so under consensus it is committed. Only its client does not know.
-        return { ...block, fate: "pending", figure: `${count}`, label: "not confirmed" };
+        // Solid, because it is in the site's total.
+        return { ...block, fate: "kept", side, label: "timed out" };
       default: {
         const label = `${state === "discarded" ? "never" : "not"} ${term}`;
         return { ...block, fate: "pending", figure: `${count}`, label };
@@ -53,14 +58,10 @@ function fold(parts: readonly Part[], sides: readonly string[], single: readonly
   }
   return [...groups.values()].flatMap((group) =>
     group.slice(0, 1).map((first) => {
-      if (group.length > 1)
-        return {
-          ...first,
-          side: colour,
-          count: countIn(group, first.state),
-          origin: `${group.length} sites`,
-        };
-      return { ...first, origin: size > 1 ? (sides[first.side ?? -1] ?? "Later") : undefined };
+      const count = countIn(group, first.state);
+      if (group.some(({ side }) => side !== first.side))
+        return { ...first, side: colour, count, origin: `${group.length} sites` };
+      return { ...first, count, origin: size > 1 ? (sides[first.side ?? -1] ?? "Later") : undefined };
     }),
   );
 }

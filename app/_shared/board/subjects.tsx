@@ -63,7 +63,8 @@ const unknown: Block = { fate: "pending", count: 0, figure: "?" };
 
 function describeAnchor({ kind, site }: NonNullable<SinceFault["fault"]>, pod: PodSnapshot): string {
   if (kind === "link") return "Since a link was cut";
-  if (site === null) return kind === "cut" ? "Since the partition" : "Since the first site left";
+  if (site === null && kind === "cut") return "Since the partition";
+  if (site === null) return kind === "pause" ? "Since the first pause" : "Since the first site left";
   const event = { cut: "was cut off", crash: "stopped", pause: "was paused", absence: "was last heard" }[
     kind
   ];

@@ -23,6 +23,8 @@ export function liveSubjectOf({ live = {}, sites }: PodSnapshot, nameOf: NameOf)
   const queue = live.values?.waiting ? " A write is waiting." : "";
   const news = stopped && { headline: `${stopped.city} is ${absenceOf(stopped)}.${queue}` };
   const tally = tallyOf(live, nameOf);
+  // Stale reads add up while the site is down, so their count stays the headline.
+  if (tally && news && live.stale) return { headline: tally.headline, footer: news.headline };
   if (tally) return { ...tally, ...news };
   if (live.destroyed && stopped) return { headline: `${nameOf(live.destroyed)} and its disk are destroyed.` };
   if (writeWaits?.length) return describeWaits("writes", writeWaits);

@@ -41,7 +41,7 @@ export function describeOutageReason(pod: SeatPod, ownSite?: string): string | n
     case "restoring":
       return `${site?.city} is restoring its backup.`;
     case "suspected":
-      return site?.id === ownSite ? "Your heartbeats are not arriving." : `${site?.city} is not responding.`;
+      return `${site?.id === ownSite ? "Your" : `${site?.city}’s`} heartbeats are not arriving.`;
     case "failover-pending":
       return pod.waitingFor;
     case "no-site":

@@ -32,7 +32,10 @@ export const sinceFaultSchema = z.object({
   sides: z.array(z.string()),
   /** The saved writes among them that the cluster's data lacks. */
   lost: count,
-  /** The primary that was chosen since, `after` those that it replaced. `votedBy` is empty if the coordinator chose it. */
+  /**
+   * The primary that was chosen since, `after` its predecessors, latest first. `votedBy` is empty if the coordinator
+   * chose it.
+   */
   promoted: z.optional(
     z.object({ site: z.string(), after: z.array(z.string()), votedBy: z.array(z.string()) }),
   ),

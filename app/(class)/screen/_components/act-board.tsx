@@ -71,6 +71,9 @@ export function ProjectedBoard({ lab, pod, asked, className = "" }: BoardProps) 
     );
   const layout = boardLayoutOf(pod, maxRows);
   const rows = lab.lesson || layout !== "rows" ? 0 : occupiedSitesOf(pod).length;
+  // A tile lights up as its count grows. Once voting has closed, that is only a late report of earlier votes.
+  const isClosed = lab.lesson?.act?.voting?.is === "closed";
+  const sites = isClosed ? pod.sites.map(({ saved: _, ...site }) => site) : pod.sites;
   return (
     <ShrinkToFit
       className={cx("text-wall-words portrait:px-10", layout !== "rows" && "grid grid-cols-1", className)}
@@ -80,7 +83,7 @@ export function ProjectedBoard({ lab, pod, asked, className = "" }: BoardProps) 
         className={cx("grid grid-cols-1", layout === "rows" && "*:grid-rows-[min-content]")}
       >
         <SiteBoard
-          pod={pod}
+          pod={{ ...pod, sites }}
           cities={lab.cities}
           task={lab.lesson?.act?.task.do}
           maxRows={maxRows}

@@ -169,7 +169,7 @@ export function headlinedCities(pod: PodSnapshot): readonly string[] {
   return reason?.kind === "absent" && primary === null ? sitesInReason(pod).map(({ city }) => city) : [];
 }
 
-/** The figure shown on a side: its voter count, the count that stops it writing, or its acknowledged writes. */
+/** The figure shown on a side: its voter count, the count that stops it writing, or the writes that it has added. */
 export function sideFigure(
   side: SideSnapshot,
   unit: string,
@@ -184,5 +184,5 @@ export function sideFigure(
   const { mode, quorum } = pod.view.cluster;
   if (mode === "quorum" && !canWrite && leaders.length < quorum.w)
     return { value: String(leaders.length), unit: `of the ${quorum.w} replicas needed` };
-  return { value: String(saved), unit: saved === 1 ? unit : `${unit}s` };
+  return { value: String(saved), unit: `${saved === 1 ? unit : `${unit}s`} since the partition` };
 }

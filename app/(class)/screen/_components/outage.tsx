@@ -83,7 +83,7 @@ export function outageModelOf({ lab, pod, outage }: OutageProps, oldPrimaryId: s
     if (absence === null && isCutOff)
       return { ...city, label: `${city.name} is cut off`, isHighlighted: true };
     if (!isSilent) return city;
-    const state = mayBeWriting(failed, pod) ? "suspect" : "dead";
+    const state = absence === null || mayBeWriting(failed, pod) ? "suspect" : "dead";
     return { ...city, state, label: `${city.name} is ${absence ?? "silent"}`, isHighlighted: true };
   });
   const isAwaited = failed !== undefined && isSilent && newPrimary === undefined && pod.sides.length === 0;
@@ -91,7 +91,13 @@ export function outageModelOf({ lab, pod, outage }: OutageProps, oldPrimaryId: s
     ? mapModelOf(lab.cities, {
         ...pod,
         situation: { ...pod.situation, primaries: [failed.id] },
-      }).links.flatMap((link): MapLink | [] => (link.to === failed.id ? { ...link, kind: "waiting" } : []))
+      }).links.flatMap((link): MapLink | [] => {
+        if (link.to !== failed.id) return [];
+        // A primary that has lost only the coordinator still reaches its replicas.
+        return absenceOf(failed) === null && link.kind === "replication"
+          ? link
+          : { ...link, kind: "waiting" };
+      })
     : pod.live?.clientOutage
       ? clientLinksOf(lab.cities, pod)
       : [];

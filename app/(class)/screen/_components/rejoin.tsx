@@ -27,7 +27,7 @@ export function RejoinCode({ className }: { readonly className: string }) {
   );
 }
 
-/** Counts sleeping phones, or else names the unreachable cities that the scene does not. Null if nobody is away. */
+/** Counts sleeping phones, or else names the unreachable cities, unless the scene names them all. Null if nobody is away. */
 export function describeAbsences(lab: LabSnapshot, scene: Scene): string | null {
   const pods = "pod" in scene && scene.pod !== null ? [scene.pod] : lab.pods;
   const sites = pods.flatMap((pod) => pod.sites).filter(isUnreachable);
@@ -38,8 +38,7 @@ export function describeAbsences(lab: LabSnapshot, scene: Scene): string | null 
   if (asleep !== null || names.length === 0 || scene.show === "by-hand" || scene.show === "editing")
     return asleep;
   const named = lab.lesson?.act?.voting === undefined ? citiesNamedIn(scene) : [];
-  const unnamed = names.filter((name) => !named.includes(name));
-  if (unnamed.length > 0) return describeUnreachable(unnamed);
+  if (names.some((name) => !named.includes(name))) return describeUnreachable(names);
   return showsAddress(lab, scene) ? null : "Need to rejoin?";
 }
 

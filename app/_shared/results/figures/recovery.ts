@@ -1,7 +1,7 @@
 import { minDowntimeMs } from "@/lib/analysis/results/findings";
 import { counted, countOrNo, duration, type Figure, measureFigure, plural, timeFigure } from "./figure";
 
-/** A client that tries for this long without an acknowledgement has had to wait. */
+/** A client that tries for this long without an acknowledgement would say that the service was down. */
 const noticeableMs = 1000;
 
 export const recoveryFigures = {
@@ -11,7 +11,8 @@ export const recoveryFigures = {
       return reading && { ...reading, label: "and still down" };
     }
     if (downMs >= minDowntimeMs) return duration(downMs, (time) => `Down for ${time}.`);
-    const sentence = waits.worstMs < noticeableMs ? "Nobody had to wait." : "The cluster kept taking writes.";
+    const sentence =
+      waits.worstMs < noticeableMs ? "The service stayed up." : "The cluster kept taking writes.";
     return { sentence, value: "0 s", amount: 0 };
   }),
   "failover-time": timeFigure("failoverMs", "failover time", (time) => `Failover took ${time}.`),

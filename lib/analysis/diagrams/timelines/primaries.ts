@@ -137,7 +137,8 @@ function pauseTimeline(story: Story): Timeline | null {
   });
 }
 
-function forkOf({ requests, judge, result, unit, fault, chronicle }: Story): MechanismOf<"fork"> | null {
+function forkOf(story: Story): MechanismOf<"fork"> | null {
+  const { requests, judge, result, unit, fault, chronicle, divergence } = story;
   const overlap = chronicle.splitBrain();
   if (overlap === null || !fault) return null;
   const { older, newer, ms } = overlap;
@@ -154,7 +155,12 @@ function forkOf({ requests, judge, result, unit, fault, chronicle }: Story): Mec
     ({ id, toMs, epoch }) =>
       (isOldKept ? toMs > fault.atMs : epoch >= newer.epoch) && !isLoss(judge.writeOutcomeOf(id)),
   );
-  const kept = since.filter(({ servedBy }) => servedBy === winner.servedBy).length;
+  // The branches end once the partition has healed and the loser has stopped. Later writes belong to one history again.
+  const healedMs = divergence ? (divergence.partition.healedMs ?? Infinity) : 0;
+  const stoppedMs = counted.findLast(({ id }) => isLoss(judge.writeOutcomeOf(id)))?.toMs ?? 0;
+  const kept = since.filter(
+    ({ servedBy, toMs }) => servedBy === winner.servedBy && toMs <= Math.max(healedMs, stoppedMs),
+  ).length;
   if (kept === 0 || losers.size !== 1 || !losers.has(loser.servedBy)) return null;
   return {
     kind: "fork",

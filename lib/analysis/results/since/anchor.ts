@@ -47,7 +47,13 @@ export function plannedAnchor(fault: Fault, history: ClusterHistory): Anchor {
       ({ site, fromMs, toMs }) =>
         site === fault.site && fromMs <= fault.atMs && (toMs ?? Infinity) > fault.atMs,
     );
-  return anchorAt({ ...fault, atMs: absence?.fromMs ?? fault.atMs }, true);
+  const anchor = anchorAt({ ...fault, atMs: absence?.fromMs ?? fault.atMs }, true);
+  const isOneOfSeveral = history
+    .conditions()
+    .some(
+      ({ atMs, fault: other }) => atMs >= anchor.atMs && other?.do === fault.do && other.site !== fault.site,
+    );
+  return isOneOfSeveral && anchor.kind !== "cut" ? { ...anchor, site: null } : anchor;
 }
 
 /** A fault begins a new experiment if none as serious was in force: a cut outranks a stop, and that an absence. */

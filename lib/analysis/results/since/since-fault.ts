@@ -109,14 +109,11 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
       parts.set(`${side} ${state}`, part);
       part.count += 1;
     }
-    // A Raft site that restarts applies its log again only once it hears from a leader.
-    const appliedLsn = evidence.logs.get(site)?.committed ?? Infinity;
-    const isApplied = (write: Write) => holds(write) && (write.place?.lsn ?? 0) <= appliedLsn;
     const { length: recent } = tooRecent.filter(holds);
     return {
       site,
       ...(recent > 0 && { recent }),
-      before: common.filter((write) => total?.has(write.op) ?? (isApplied(write) && !lost.has(write))).length,
+      before: common.filter((write) => total?.has(write.op) ?? (holds(write) && !lost.has(write))).length,
       parts: [...parts.values()].sort((a, b) => (a.side ?? sides.length) - (b.side ?? sides.length)),
       isUnknown,
     };
@@ -141,7 +138,7 @@ export function sinceFaultOf(evidence: Evidence): SinceFault | null {
     ...(change && {
       promoted: {
         site: change.to,
-        after: [...new Set(changes.map(({ from }) => from))],
+        after: [...new Set(changes.map(({ from }) => from).reverse())],
         votedBy: election?.votedBy ?? [],
       },
     }),

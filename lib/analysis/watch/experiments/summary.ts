@@ -205,7 +205,7 @@ export function describeLww({ bySide, isByUpdates }: Merge): string {
       : "was written last";
   const sentences = [
     winner && `${describeTotalOf(winner.name)} ${why}.`,
-    overwritten > 0 && `Concurrent votes had already overwritten ${overwritten} of the lost ones.`,
+    overwritten > 0 && `Even within a side, this rule drops simultaneous votes: ${overwritten} here.`,
   ];
   return sentences.filter(Boolean).join(" ");
 }

@@ -191,7 +191,7 @@ export const failoverTerms = [
     id: "fault-tolerance",
     name: "Fault tolerance",
     definition:
-      "The ability to keep working despite faults. Under consensus, it ends when no majority is left.",
+      "The ability to keep working despite faults. If a cluster needs a majority, it ends when none is left.",
     synonyms: [],
     example: { lesson: "consensus", act: "five-lose-two" },
   },

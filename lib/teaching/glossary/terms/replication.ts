@@ -111,7 +111,8 @@ export const replicationTerms = [
   {
     id: "cascading-replication",
     name: "Cascading replication",
-    definition: "A replica gets its writes from another replica instead of from the primary.",
+    definition:
+      "A replica gets its writes from another replica instead of the primary, and goes stale if that one fails.",
     synonyms: ["chained replication"],
     example: { scenario: "a17-cascade-left-behind" },
   },

@@ -64,7 +64,7 @@ export const activeSiteCrashes: LibraryAct = {
   say: {
     predict: "Now we run active-active: every site accepts votes. One of them will crash.",
     break: "One site has crashed. Keep voting.",
-    see: "Who had to wait?",
+    see: "That site’s clients lose a moment, and then try another one. Did the whole service ever stop?",
     explain:
       "No failover was needed, so the service stayed up. The price of active-active is having to resolve write conflicts.",
   },

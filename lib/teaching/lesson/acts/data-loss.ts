@@ -64,7 +64,7 @@ export const primaryCrashes: LibraryAct = {
 export const syncReplication: LibraryAct = {
   id: "copy-first",
   title: "Synchronous replication",
-  figures: ["fast-writes", "lost-writes"],
+  figures: ["lost-writes", "downtime"],
   picture: "logs",
   cluster: { preset: "postgres-sync" },
   cities: 3,
@@ -79,12 +79,12 @@ export const syncReplication: LibraryAct = {
       "The replica with the longest log was promoted, so no saved vote was lost. The price is downtime, from the partition on.",
   },
   premises: [
-    "The primary says “saved” only once a replica has confirmed the vote.",
+    "Replication is synchronous: the primary says “saved” only once a replica confirms.",
     "Again it is cut off from both replicas, though not from clients, and then crashes.",
   ],
   view: "board",
   predict: {
-    ask: "With synchronous replication, who sees “saved” during the partition?",
+    ask: "Who sees “saved” between the partition and the crash?",
     answers: ["Nobody", "A few", "Everybody"],
     whyNot: [
       "",
@@ -97,6 +97,7 @@ export const syncReplication: LibraryAct = {
   break: partitionThenCrash,
   seeMs: 10_000,
   result: "failover",
+  headlines: [{ when: { crash: true }, text: "Nobody saw “saved” until the failover." }],
   takeaway: takeawayFor("sync-replication"),
   check: checks.lostReplica,
   row: { label: "Saved votes lost, synchronous", figure: "lost-writes" },

@@ -193,7 +193,8 @@ export const halfFails: LibraryAct = {
   ...failover,
   id: "half-the-room",
   title: "Half the room fails",
-  figures: ["downtime", "lost-writes"],
+  // A clean shutdown pauses writes too briefly to count as downtime.
+  figures: ["failover-time", "lost-writes"],
   view: "board",
   leader: "few",
   say: {
@@ -205,11 +206,11 @@ export const halfFails: LibraryAct = {
       "Replicas beside the primary failed with it. The service survived because it also had replicas somewhere else.",
   },
   premises: [
-    "The coordinator is not in the room, and stays up.",
+    "Half of the sites share the primary’s power supply. The coordinator stays up.",
     "It promotes any replica that is still running, and needs no majority.",
   ],
   predict: {
-    ask: "The primary’s half of the room shuts down. For how long can nobody write?",
+    ask: "The primary’s half shuts down. For how long can nobody write?",
     answers: ["A few seconds at most", "Until that half returns", "Until a backup is restored"],
     order: [2, 1, 0],
     truth: { metric: "downMs", upTo: [12_000, 600_000, 3_600_000] },
@@ -226,7 +227,7 @@ export const halfFails: LibraryAct = {
   headlines: [{ when: { crash: true }, text: "The primary’s whole side had failed." }],
   takeaway: takeawayFor("failure-domain"),
   picture: null,
-  row: { label: "Downtime when half the room failed", figure: "downtime" },
+  row: { label: "Failover when half the room failed", figure: "failover-time" },
   expect: [
     { metric: "failovers", atLeast: 1 },
     { metric: "downMs", atMost: 12_000 },

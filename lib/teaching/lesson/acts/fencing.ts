@@ -99,8 +99,10 @@ export const leaseAndSync: LibraryAct = {
   figures: ["lost-writes", "two-primaries"],
   picture: "logs",
   cluster: { preset: "postgres-sync" },
-  // With three sites the primary ends up alone, so its synchronous replica is always on the side that can promote it.
   cities: 3,
+  view: "board",
+  // The primary is alone, so its synchronous replica is always on the side that can promote it.
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$leader"], ["$replicas", "coordinator"]] }],
   say: {
     predict:
       "Now three sites hold the data. We keep the lease and add synchronous replication: a replica must confirm each vote.",

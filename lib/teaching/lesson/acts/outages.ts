@@ -24,6 +24,7 @@ export const gitlab2017: LibraryAct = {
   picture: "logs",
   cluster: { preset: "postgres-async" },
   cities: 2,
+  view: "board",
   task: { ...vote, by: "route" },
   traffic: { ratePerSec: 2 },
   say: {
@@ -90,7 +91,7 @@ export const stripe2019: LibraryAct = {
       "Two replicas have stalled, but no vote fails: three of five are enough. Keep voting. Next, the leader crashes.",
     see: "The stalled replicas are back. Two others were healthy all along: why was neither elected?",
     explain:
-      "Stripe’s stalled replicas still looked healthy: a grey failure. You only miss that redundancy when something else fails.",
+      "The stalled replicas failed no vote, but they used up our fault tolerance. The next failure left no majority.",
   },
   premises: [
     "There are five servers. It takes three to elect a leader, or to save a vote.",
@@ -114,10 +115,10 @@ export const stripe2019: LibraryAct = {
   ],
   seeMs: 10_000,
   result: "failover",
-  takeaway: takeawayFor("grey-failure"),
+  takeaway: takeawayFor("fault-tolerance"),
   remedy: whatHappened(
     stripeOutage,
-    "Two replicas had stalled for four days, yet passed their health checks. When the leader failed, a database bug blocked the election (ours lacked a majority).",
+    "Two replicas had stalled for four days, yet passed their health checks: a grey failure. When the leader failed, a database bug blocked the election (ours lacked a majority).",
   ),
   row: { label: "Downtime with two stalled replicas", figure: "downtime" },
   expect: [
@@ -133,6 +134,7 @@ export const github2018: LibraryAct = {
   picture: "fork",
   cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" } },
   cities: 3,
+  view: "board",
   task: { ...vote, by: "route" },
   traffic: { ratePerSec: 4 },
   say: {
@@ -145,7 +147,7 @@ export const github2018: LibraryAct = {
   },
   premises: [
     "As at GitHub in 2018, a short partition cuts the primary off from its replicas.",
-    "Replication is asynchronous, and some clients still reach the primary.",
+    "Replication is asynchronous. Clients can still reach both sides.",
     "There is no lease. After 3 s a replica is promoted, and its data wins.",
   ],
   predict: {

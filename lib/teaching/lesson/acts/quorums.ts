@@ -168,7 +168,7 @@ export const sloppyQuorums: LibraryAct = {
       "R + W > N guarantees an overlap only among the same N replicas. With fallback servers, a read can miss a write entirely.",
   },
   premises: [
-    "A page has N = 3 replicas. Writes wait for W = 2, reads for R = 2.",
+    "N = 3 of the six servers store each page. Writes wait for W = 2, reads for R = 2.",
     "Any other server may stand in for an unreachable replica.",
   ],
   predict: {

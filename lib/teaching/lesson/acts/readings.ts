@@ -182,8 +182,6 @@ export const readings: Readonly<Record<string, ActText>> = {
   },
   "half-the-room": {
     title: "Half the sites fail",
-    ask: "The primary’s half of the sites shuts down. For how long can nobody write?",
-    premises: { 0: "The coordinator runs elsewhere, and stays up." },
   },
   "two-balancers": { ask: "Each client knows two load balancers, and one crashes. Can they still vote?" },
   "clients-move": { premises: { 0: "Each client has its own counter: one value, and the last write wins." } },

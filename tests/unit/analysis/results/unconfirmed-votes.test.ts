@@ -72,13 +72,18 @@ describe.each([
   },
 );
 
-test("a single server's stored vote that timed out is not kept on the board", () => {
+test("a single server's stored vote that timed out has a solid block of its own", () => {
   const { statuses, row } = play({ preset: "single" }, 13_000);
   expect(statuses).toEqual(["ok", "ok", "unknown"]);
   expect(countIn(row.parts, "kept")).toBe(totalIn(row) - 1);
+  expect(blocksOf(row.parts, [], aPod([], {}, "single")).at(-1)).toMatchObject({
+    fate: "kept",
+    figure: "+1",
+    label: "timed out",
+  });
 });
 
-test("a vote that Raft committed after its client gave up is in the total, but not among the saved ones", () => {
+test("a vote that Raft committed after its client gave up is drawn as committed", () => {
   const { events, report } = simulate({
     durationMs: 16_000,
     timeoutMs: 400,
@@ -104,7 +109,6 @@ test("a vote that Raft committed after its client gave up is in the total, but n
   expect(totalIn(row)).toBe(3);
   const pod = aPod([], {}, "etcd-raft");
   expect(blocksOf(row.parts, [], pod).map(({ figure, label }) => `${figure} ${label}`)).toEqual([
-    "+2 committed",
-    "1 not confirmed",
+    "+3 committed",
   ]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { connectedHeadline } from "@/app/_shared/site/commentary";
-import { lastPrimaryOf } from "@/app/(class)/screen/_components/outage";
+import { lastPrimaryOf, outageModelOf } from "@/app/(class)/screen/_components/outage";
 import { describeAbsences, rejoinRequestOf } from "@/app/(class)/screen/_components/rejoin";
 import { sceneOf } from "@/app/(class)/screen/_components/scene";
 import { must } from "@/lib/kernel/assert";
@@ -77,6 +77,18 @@ test("a primary that has lost only the coordinator is a second primary, unless i
   const fenced = podAt(9000, "postgres-async", [cut]);
   expect(fenced.situation.primary).toBe(london);
   expect(connectedHeadline(fenced)).toBe("The coordinator cannot reach Mumbai.");
+});
+
+test("a primary that has lost only the coordinator is not drawn as crashed", () => {
+  const cut = { atMs: 2000, do: "cut", from: mumbai, to: "coordinator", oneWay: false } as const;
+  const pod = podAt(4500, "postgres-async", [cut]);
+  const outage = { lastOkMs: 4000, firstOkMs: null } as NonNullable<PodSnapshot["outage"]>;
+  const { shown, links } = outageModelOf({ lab: labOf(pod), pod, outage }, mumbai);
+  expect(shown.find(({ id }) => id === mumbai)).toMatchObject({
+    state: "suspect",
+    label: "Mumbai is silent",
+  });
+  expect(links).toEqual([{ from: london, to: mumbai, kind: "replication" }]);
 });
 
 test("a site that missed the switch from active-active is not shown as a leader", () => {

@@ -208,7 +208,7 @@ test("a side shows its acknowledged writes, or its replica count if it cannot wr
   });
   expect(sideFigure(aSide("South", [lagos], { saved: 1 }), "vote", pod)).toEqual({
     value: "1",
-    unit: "vote",
+    unit: "vote since the partition",
   });
 });
 

@@ -38,7 +38,7 @@ function summary(result: ResultOverrides, asks: ActSnapshot["asks"] = null, more
 const phases = { noticedMs: 2900, decidedMs: 200, savedMs: 0 };
 
 test.each<[ActSnapshot["asks"], ResultOverrides, string]>([
-  [null, {}, "Nobody had to wait. Every saved vote survived."],
+  [null, {}, "The service stayed up. Every saved vote survived."],
   ["downMs", { outage: { downMs: 4200 }, writes: { lost: 3 } }, "Down for 4.2 s. 3 saved votes are gone."],
   ["downMs", { outage: { downMs: 4200 }, writes: { savedByStudents: 0 } }, "Down for 4.2 s."],
   [
