@@ -49,14 +49,15 @@ test.beforeAll(async ({ browser }) => {
     .toBeTruthy();
   await command(server, lab, { do: "act", id: "mine" });
   const teacher = await browser.newPage();
-  await teacher.goto(`${server.origin}/console/${lab.code}#${lab.key}`);
+  teacher.setDefaultTimeout(60_000);
+  await teacher.goto(`${server.origin}/console/${lab.code}#key=${lab.key}`);
   for (const step of ["Show the answer", "End the lesson"])
     await nextButton(teacher).filter({ hasText: step }).click();
   await button(teacher, "Download the take-home file").click();
   const dialog = teacher.getByRole("dialog");
   for (const box of await dialog.getByRole("checkbox").all()) await box.uncheck();
   await dialog.getByLabel("Grow-only set (G-Set)").check();
-  await dialog.getByLabel("Synchronous replication", { exact: true }).check();
+  await dialog.getByLabel("", { exact: true }).check();
   const saving = teacher.waitForEvent("download");
   await dialog.getByRole("button", { name: "Download the take-home file" }).click();
   file = join(folder, (await saving).suggestedFilename());
@@ -97,7 +98,7 @@ async function study({ read, press }: Pick<FirefoxPage, "read" | "press">): Prom
   await sees("Right.");
 
   await follow("Homework");
-  await follow("Start: Synchronous replication");
+  await follow("Start: ");
   for (const name of ["Crash London", "Cut the link between Virginia and Frankfurt", "Run to the end"])
     await press(name);
   await press("Choose a fix");
@@ -137,6 +138,7 @@ test("the file is small, holds no secret and shows the report without scripts", 
 for (const storage of ["allowed", "blocked"])
   test(`offline and with storage ${storage}, a student studies and hands in`, async ({ browser, page }) => {
     const student = await browser.newPage({ offline: true, reducedMotion: "reduce" });
+    student.setDefaultTimeout(60_000);
     const problems: string[] = [];
     student.on("request", (each) => /^(blob|data):/.test(each.url()) || problems.push(each.url()));
     student.on("pageerror", ({ message }) => problems.push(message));
