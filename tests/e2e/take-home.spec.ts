@@ -49,7 +49,7 @@ test.beforeAll(async ({ browser }) => {
     .toBeTruthy();
   await command(server, lab, { do: "act", id: "mine" });
   const teacher = await browser.newPage();
-  teacher.setDefaultTimeout(60_000);
+  teacher.setDefaultTimeout(30_000);
   await teacher.goto(`${server.origin}/console/${lab.code}#key=${lab.key}`);
   for (const step of ["Show the answer", "End the lesson"])
     await nextButton(teacher).filter({ hasText: step }).click();
@@ -57,11 +57,12 @@ test.beforeAll(async ({ browser }) => {
   const dialog = teacher.getByRole("dialog");
   for (const box of await dialog.getByRole("checkbox").all()) await box.uncheck();
   await dialog.getByLabel("Grow-only set (G-Set)").check();
-  await dialog.getByLabel("", { exact: true }).check();
+  await dialog.getByLabel("The cost of synchronous replication", { exact: true }).check();
   const saving = teacher.waitForEvent("download");
   await dialog.getByRole("button", { name: "Download the take-home file" }).click();
   file = join(folder, (await saving).suggestedFilename());
   await (await saving).saveAs(file);
+  await teacher.screenshot({path:"/tmp/th-dialog.png"}); await (await saving).saveAs("/tmp/th.html"); //TMP
   await teacher.close();
   await server.kill();
 });
@@ -98,7 +99,7 @@ async function study({ read, press }: Pick<FirefoxPage, "read" | "press">): Prom
   await sees("Right.");
 
   await follow("Homework");
-  await follow("Start: ");
+  await follow("Start: The cost of synchronous replication");
   for (const name of ["Crash London", "Cut the link between Virginia and Frankfurt", "Run to the end"])
     await press(name);
   await press("Choose a fix");
@@ -138,7 +139,7 @@ test("the file is small, holds no secret and shows the report without scripts", 
 for (const storage of ["allowed", "blocked"])
   test(`offline and with storage ${storage}, a student studies and hands in`, async ({ browser, page }) => {
     const student = await browser.newPage({ offline: true, reducedMotion: "reduce" });
-    student.setDefaultTimeout(60_000);
+    student.setDefaultTimeout(30_000);
     const problems: string[] = [];
     student.on("request", (each) => /^(blob|data):/.test(each.url()) || problems.push(each.url()));
     student.on("pageerror", ({ message }) => problems.push(message));
