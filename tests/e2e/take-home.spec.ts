@@ -55,6 +55,7 @@ test.beforeAll(async ({ browser }) => {
     await nextButton(teacher).filter({ hasText: step }).click();
   await button(teacher, "Download the take-home file").click();
   const dialog = teacher.getByRole("dialog");
+  await dialog.getByRole("checkbox").first().waitFor();
   for (const box of await dialog.getByRole("checkbox").all()) await box.uncheck();
   await dialog.getByLabel("Grow-only set (G-Set)").check();
   await dialog.getByLabel("The cost of synchronous replication", { exact: true }).check();
@@ -62,7 +63,6 @@ test.beforeAll(async ({ browser }) => {
   await dialog.getByRole("button", { name: "Download the take-home file" }).click();
   file = join(folder, (await saving).suggestedFilename());
   await (await saving).saveAs(file);
-  await teacher.screenshot({path:"/tmp/th-dialog.png"}); await (await saving).saveAs("/tmp/th.html"); //TMP
   await teacher.close();
   await server.kill();
 });
