@@ -40,7 +40,7 @@ const lessons = importableActs();
 await openMergeCalls();
 installMemoryNetwork();
 const time = installVirtualTime();
-const server = await startServer({ config: { labsPerHour: 2 * lessons.length } });
+const server = await startServer({ config: { openCreate: true, labsPerHour: 2 * lessons.length } });
 installBrowserGlobals(server.origin, countDirect);
 meterWebSockets();
 const verdicts: boolean[] = [];
