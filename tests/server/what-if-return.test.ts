@@ -26,7 +26,7 @@ async function playSplit(lab: OpenLab): Promise<void> {
 function screensOf(lab: OpenLab) {
   const snapshot = snapshotOf(lab);
   const nameOf = namesOfClass(snapshot);
-  const projector = textOf(createElement(ScreenView, { lab: snapshot, server: "connected", origin: "" }));
+  const projector = textOf(createElement(ScreenView, { lab: snapshot, server: "connected", origin: null }));
   return {
     // The footer ends with the state of the act's pod, for as long as it has one.
     projector: projector.replace(/(The partition has healed|Join with \w+)$/, ""),

@@ -81,8 +81,13 @@ test("a primary that has lost only the coordinator is a second primary, unless i
 
 test("a primary that has lost only the coordinator is not drawn as crashed", () => {
   const cut = { atMs: 2000, do: "cut", from: mumbai, to: "coordinator", oneWay: false } as const;
-  const pod = podAt(4500, "postgres-async", [cut]);
-  const outage = { lastOkMs: 4000, firstOkMs: null } as NonNullable<PodSnapshot["outage"]>;
+  const observed = podAt(4000, "postgres-async", [cut]);
+  // In class, the coordinator can suspect a site before the cut has been reported.
+  const sites = observed.sites.map((site) =>
+    site.id === mumbai ? { ...site, status: "suspect" as const } : site,
+  );
+  const pod = { ...observed, sites, sides: [] };
+  const outage = { lastOkMs: 3500, firstOkMs: null } as NonNullable<PodSnapshot["outage"]>;
   const { shown, links } = outageModelOf({ lab: labOf(pod), pod, outage }, mumbai);
   expect(shown.find(({ id }) => id === mumbai)).toMatchObject({
     state: "suspect",

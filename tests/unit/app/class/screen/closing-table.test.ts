@@ -16,7 +16,7 @@ test("the closing table gives each played act its own number, question and answe
     },
   ]);
   const lab = aLab({ lesson: { ...lesson, isOver: true } });
-  const html = renderToStaticMarkup(createElement(ScreenView, { lab, server: "connected", origin: "" }));
+  const html = renderToStaticMarkup(createElement(ScreenView, { lab, server: "connected", origin: null }));
   const rows = html.match(/<tr.*?<\/tr>/gs)?.map((row) => row.replace(/(<[^>]+>|\s)+/g, " ").trim());
   expect(rows).toEqual([
     "Question Answer",
