@@ -120,8 +120,8 @@ async function expectFullMarks(page: Page, handIn: string): Promise<void> {
   await server.start();
   await gotoHydrated(page, `${server.origin}/challenges/review`);
   const [chooser] = await Promise.all([page.waitForEvent("filechooser"), button(page, "Add files").click()]);
-  await chooser.setFiles(handIn);
-  await expect(page.locator("tbody tr")).toHaveText([/Ada2 of 2/]);
+  await chooser.setFiles([handIn, file]);
+  await expect(page.locator("tbody tr")).toHaveText([/Ada2 of 2/, /This is the page itself/]);
   await server.kill();
 }
 

@@ -11,6 +11,10 @@ import { type Received, submissionsInText } from "./submission-link";
 /** A file may also list a whole class's links. */
 export const maxFileBytes = 8 * 1024 * 1024;
 export const tooLarge = "This file is too large to be a progress file.";
+/** The code in a take-home file has addresses that would pass for progress links. */
+const savedPageMark = '<script type="text/plain" id="run">';
+const isSavedPage =
+  "This is the page itself, which holds no progress. Its “Hand in” button makes a file that does.";
 
 export function downloadSubmission(submission: Submission): void {
   const words = submission.name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
@@ -25,6 +29,7 @@ export async function submissionsInFile(
 ): Promise<readonly Received[]> {
   const text = await readFileText(file, maxFileBytes, tooLarge).catch(() => err("This file cannot be read."));
   if (!text.ok) return [{ source: file.name, submission: text }];
+  if (text.value.includes(savedPageMark)) return [{ source: file.name, submission: err(isSavedPage) }];
   const submission = parse(text.value);
   const links = submission.ok ? [] : await readText(text.value, limit);
   if (links.length === 0) return [{ source: file.name, submission }];

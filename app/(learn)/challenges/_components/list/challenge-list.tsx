@@ -27,7 +27,7 @@ export function ChallengeList() {
         </h1>
         <p className="mt-3 text-lg text-muted">
           Break a claim about a cluster, fix the cluster, then design your own. Take them in any order.{" "}
-          {isHomework && (
+          {isHomework && !isSingleFile && (
             <a href={listHref([])} className="underline underline-offset-4">
               Show all challenges
             </a>

@@ -35,7 +35,7 @@ export function ProgressPanel({ solved, total, setIds }: Props) {
           text="Start again"
           tone="quiet"
           question="Delete your progress?"
-          explain="This deletes your name, finished acts, moves, designs and merge code from this browser. Links and files that you have shared still work."
+          explain="This deletes your name, finished acts, moves, designs and merge code from this browser, for every homework and take-home file. Links and files that you have shared still work."
           confirm="Delete"
           onConfirm={() => {
             deleteProgress();

@@ -66,7 +66,7 @@ export function rowsOf(
       set.length > 0 && !isSameSet && `Made for a different set: ${listOf(set.map(({ title }) => title))}.`,
       alike.length > 1 && `One of ${alike.length} hand-ins with this ${shared}.`,
       sharers.length > 0 &&
-        `Sent the same link as ${listOf(more > 0 ? [...shown, `${more} others`] : shown)}.`,
+        `Sent the same work as ${listOf(more > 0 ? [...shown, `${more} others`] : shown)}.`,
       hasLater && `A later submission has the same ${shared}.`,
       sender?.name &&
         name !== "" &&

@@ -32,8 +32,8 @@ test.each([",", ";", "\t"])(
       ["D", ""],
     ];
     expect(await linesIn(fileOf(sheet.map((row) => row.join(by)).join("\r\n")))).toEqual([
-      "A: Sent the same link as B.",
-      "B: Sent the same link as A.",
+      "A: Sent the same work as B.",
+      "B: Sent the same work as A.",
       expect.stringMatching(/^C: This link contains no progress/),
       "D: No link was handed in.",
     ]);
@@ -43,8 +43,8 @@ test.each([",", ";", "\t"])(
 test("a plain list has a row for a copied and a wrong link", async () => {
   const rows = await rowsIn(fileOf(`A: ${link}\nB: ${link}\nC: https://drive.example/1`));
   expect(rows.map(({ note, error }) => error ?? note)).toEqual([
-    "Sent the same link as B.",
-    "Sent the same link as A.",
+    "Sent the same work as B.",
+    "Sent the same work as A.",
     expect.stringContaining("no progress"),
   ]);
 });

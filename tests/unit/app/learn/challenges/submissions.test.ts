@@ -77,8 +77,8 @@ test("a repeated link and a resubmission keep their rows, and are flagged", asyn
   const later = await linkWith({ name: "ADA", createdAt: "2026-12-02T10:00:00.000Z" });
   const rows = rowsOf(await submissionsInText(`${ada}\n${ada}\n${later}`, 10), []);
   expect(rows.map(({ note }) => note)).toEqual([
-    "One of 3 hand-ins with this name. Sent the same link as Line 2. A later submission has the same name.",
-    "One of 3 hand-ins with this name. Sent the same link as Line 1. A later submission has the same name.",
+    "One of 3 hand-ins with this name. Sent the same work as Line 2. A later submission has the same name.",
+    "One of 3 hand-ins with this name. Sent the same work as Line 1. A later submission has the same name.",
     "One of 3 hand-ins with this name.",
   ]);
 });
