@@ -4,8 +4,8 @@
  */
 
 import { openMergeCalls } from "../../../lib/cluster/quickjs/for-rules";
-import { assert } from "../../../lib/kernel/assert";
-import { importableActs } from "../../../lib/teaching/lesson/bundled/all";
+import { assert, must } from "../../../lib/kernel/assert";
+import { importableActs, lessonNamed } from "../../../lib/teaching/lesson/bundled/all";
 import { handsOn } from "../../../lib/teaching/lesson/bundled/introductions";
 import type { Act } from "../../../lib/teaching/lesson/schema";
 import { hasActions } from "../../../lib/teaching/lesson/task-actions";
@@ -36,7 +36,10 @@ const partitionMs = 15_000;
 const healMs = 4_000;
 
 const wanted = process.argv.slice(2);
-const lessons = importableActs();
+const lessons = [
+  { id: handsOn.id, ...must(lessonNamed(handsOn.id), "the main lesson") },
+  ...importableActs(),
+];
 await openMergeCalls();
 installMemoryNetwork();
 const time = installVirtualTime();
@@ -53,9 +56,9 @@ async function measureLessons(): Promise<void> {
   const seen = new Set<string>();
   for (const { id, ...lesson } of lessons) {
     const acts = lesson.acts.filter((act) => {
-      const isNew = !seen.has(loadOf(act));
+      if (seen.has(loadOf(act)) || (wanted.length > 0 && !wanted.includes(act.id))) return false;
       seen.add(loadOf(act));
-      return wanted.length === 0 ? isNew : wanted.includes(act.id);
+      return true;
     });
     if (acts.length === 0) continue;
     for (const students of id === handsOn.id ? [classSize, hallSize] : [hallSize]) {
