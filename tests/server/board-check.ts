@@ -122,7 +122,11 @@ function* barProblems({ pod: { since }, held, phones, nowMs, isSettled }: Tick):
     // Between two samples, a site can discard some votes and receive as many.
     const isSteady =
       totals.size === 1 && samples.every(({ discarded }) => discarded === engine?.discarded.length);
-    if (isSettled(row.site) && isSteady && !totals.has(totalIn(row)))
+    // A restarted Raft site has committed votes in its log, but applies them only once a leader has told it so.
+    const unapplied =
+      engine?.ballot && !engine.replication?.upstream ? (engine.classWrites?.pending ?? 0) : 0;
+    const isRight = [...totals].some((total) => totalIn(row) >= total && totalIn(row) <= total + unapplied);
+    if (isSettled(row.site) && isSteady && !isRight)
       yield `${row.site} holds ${[...totals]} votes, but its bar is ${JSON.stringify(row)}`;
   }
 }
