@@ -6,6 +6,7 @@ import {
   chooseQuorums,
   chooseTimeout,
 } from "@/lib/teaching/lesson/acts/choices";
+import { withMinutes } from "@/lib/teaching/lesson/bundled/bundled-lesson";
 import { lessonSchema } from "@/lib/teaching/lesson/schema";
 import { resultOf } from "../server/in-act";
 import { playClass } from "../soak/class/play";
@@ -14,7 +15,7 @@ import { obedient } from "../soak/class/student";
 import { isFullRun } from "../support/seeds";
 
 const acts = [chooseTimeout, chooseQuorums, chooseArchitecture, chooseForShop];
-const lesson = lessonSchema.parse({ name: "Choices", minutes: 50, acts });
+const lesson = lessonSchema.parse({ name: "Choices", minutes: 50, acts: withMinutes(acts) });
 
 /** For each option, the requirements that it must fail. */
 const failures: Readonly<Record<string, readonly (readonly string[])[]>> = {

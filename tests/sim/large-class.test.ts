@@ -10,7 +10,10 @@ import type { Act } from "../../lib/teaching/lesson/schema";
 import { playAct } from "../../lib/teaching/rehearsal/play";
 
 const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
-const offlineLww = must(lesson.acts[2], "the third act");
+const offlineLww = must(
+  lesson.acts.find(({ id }) => id === "offline-lww"),
+  "its act",
+);
 
 function play(act: Act, students: number, delayMs: number) {
   const options = { seed: 1, students, tapsPerSec: 2, delayMs, isBrief: true };

@@ -224,6 +224,7 @@ export const halfFails: LibraryAct = {
     { ...afterFirstWrites, do: "crash", site: "$few", graceful: true, byHand },
     { afterMs: 13_000, do: "restart", site: "$few", byHand: comeBack },
   ],
+  harmless: true,
   headlines: [{ when: { crash: true }, text: "The primary’s whole side had failed." }],
   takeaway: takeawayFor("failure-domain"),
   picture: null,
