@@ -64,7 +64,7 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
     "direct",
   );
   await press("Split the class in two");
-  for (const phone of [tokyo, frankfurt]) await expect(headline(phone.page())).toContainText("cut off");
+  for (const phone of [tokyo, frankfurt]) await expect(headline(phone.page())).toContainText("cannot reach");
   await vote(tokyo, 0, 3);
   await vote(frankfurt, 0, 2);
   await press("Heal everything");
@@ -104,7 +104,7 @@ test("a result names the votes that left with a phone, and the server's sleep ad
   await gotoHydrated(page, `${server.origin}/screen/${lab.code}`);
   await command(server, lab, { do: "partition", groups: tabs.map(({ site }) => [site]) });
   for (const [i, phone] of phones.entries()) {
-    await expect(headline(phone.page())).toContainText("cut off");
+    await expect(headline(phone.page())).toContainText("cannot reach");
     await vote(phone, 0, 3 - i);
   }
   await expect(row(page, "mumbai").locator("[data-part=kept]")).toHaveAttribute("data-count", "3");
