@@ -102,6 +102,12 @@ test("a restarted Raft site that has heard from no leader does not call committe
     expect(rows.find(({ site }) => site.id === "virginia")?.lag).toMatch(/^\d+ not applied$/);
   }));
 
+test("an old primary that has diverged is not said to follow the new one", () =>
+  playInLab(parseCase("mysql-semisync 3 | isolate A | 15s | heal | 8s"), ({ phones }) => {
+    const [log] = readingsOf(must(phones[0]?.tab()?.view(), "a view"), localVote, String);
+    expect(log?.status).toBe("diverged");
+  }));
+
 test("a Raft leader does not call its log committed while an entry waits for the disks", () =>
   playInLab(parseCase("etcd-raft 3 quiet | 2s"), async ({ lab, phones, time }) => {
     for (const site of ["mumbai", "frankfurt", "virginia"])

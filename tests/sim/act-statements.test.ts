@@ -46,6 +46,11 @@ test("GitLab's replica is shown with the votes from before replication stopped",
   expect(textOf(/partition/)).toContain(`Frankfurt replica ${total} ${total}`);
 });
 
+test("GitHub's old primary ends with the new primary's votes", async () => {
+  const frames = (await play("they-made-the-news", "github-2018"))(live).split("\n");
+  expect(frames.at(-1)).toMatch(/replica \d+ \d+ lost (\+\d+ \d+) P \w+ new primary \d+ \1 /);
+});
+
 test("Stripe's takeaway is about the majority that its picture shows", async () => {
   const textOf = await play("they-made-the-news", "stripe-2019");
   expect(textOf(/takeaway/)).toMatch(/^Fault tolerance .*majority.* 3 of the 5 voting sites/);

@@ -132,7 +132,7 @@ export const github2018: LibraryAct = {
   title: "GitHub’s short partition",
   figures: ["lost-writes"],
   picture: "fork",
-  cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" } },
+  cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" }, rejoin: "rewind" },
   cities: 3,
   view: "board",
   task: { ...vote, by: "route" },

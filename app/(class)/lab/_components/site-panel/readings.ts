@@ -68,7 +68,7 @@ function logReading(view: SiteSeat, replication: Replication, nameOf: NameOf): R
   return {
     label: "Your log",
     status:
-      countsAll && engine.lagOps && replication.inContact > 0
+      countsAll && engine.lagOps && replication.inContact > 0 && engine.diverged === null
         ? `${formatCount(engine.lagOps, "write")} behind`
         : describeLog(engine, replication, { count, pending, isExact }, nameOf),
     cells: Array.from({ length }, (_, i) => ({
@@ -79,7 +79,7 @@ function logReading(view: SiteSeat, replication: Replication, nameOf: NameOf): R
 }
 
 function describeLog(
-  { ballot, view }: EngineSnapshot,
+  { ballot, view, diverged }: EngineSnapshot,
   { replicas, upstream, inContact }: Replication,
   { count, pending, isExact }: ClassWrites,
   nameOf: NameOf,
@@ -87,6 +87,7 @@ function describeLog(
   if (view === null) return "waiting for the coordinator";
   if (view.cluster.mode === "single" && replicas === null) return "the only copy";
   if (replicas === null) {
+    if (diverged !== null) return "diverged";
     if (upstream === null) return "following nobody";
     if (inContact === 0) return `nothing from ${nameOf(upstream)}`;
     return pending > 0 ? `${pending} not applied` : `following ${nameOf(upstream)}`;
