@@ -107,8 +107,9 @@ test("couchdb: the losing branch is retained until a student resolves the confli
   await waitForMesh([first, second]);
   await openDetails(first, second);
   await command(server, lab, { do: "cut", from: first.site, to: second.site });
-  expect((await run(first, "put", "room", "204")).status).toBe("ok");
-  expect((await run(second, "put", "room", "305")).status).toBe("ok");
+  // Numbers, because the projector masks what students type.
+  expect((await run(first, "put", "room", 204)).status).toBe("ok");
+  expect((await run(second, "put", "room", 305)).status).toBe("ok");
   await command(server, lab, { do: "heal" });
   const open = conflictsOf(second.page).getByRole("region", { name: "Resolve room" });
   await expect(open).toContainText("1 conflicting branch");
@@ -116,7 +117,7 @@ test("couchdb: the losing branch is retained until a student resolves the confli
   await screen.goto(`${server.origin}/screen/${lab.code}`);
   await expect(screen.getByRole("figure")).toContainText("hidden");
   const { room } = (await until(second, "shows a room", ({ keys }) => "room" in keys)).keys;
-  await expect(screen.getByRole("figure")).toContainText(new RegExp(`${room}\\s*shown`));
+  await expect(screen.getByRole("figure")).toContainText(`${room === 204 ? 305 : 204}, hidden`);
   await open.getByRole("button", { name: `Keep ${room} for room` }).click();
   for (const { page } of [first, second]) {
     await expect(conflictsOf(page)).toContainText("on both branches");
