@@ -33,7 +33,7 @@ test("a wrong merge shows a minimal counterexample; a correct one shows the prin
   await page.keyboard.insertText(`function merge(a, b, before) {\n${correctBody}\n}`);
   await expect(example).not.toContainText("but the cart has");
   await page.keyboard.press("ControlOrMeta+Enter");
-  await expect(page.getByText("tombstone")).toBeVisible({ timeout: 100_000 });
+  await expect(page.getByText("Only the common ancestor can tell")).toBeVisible({ timeout: 100_000 });
   await page.getByRole("button", { name: "Next", exact: true }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(/message.*twice/);
 
