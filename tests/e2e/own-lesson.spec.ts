@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { type Browser, expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { crashAndRestartWhenAsked } from "./pacing";
 import { gotoHydrated, pressNext, showTakeaway, siteOf } from "./tabs";
 
 const simulationWait = { timeout: 120_000 };
@@ -31,7 +30,7 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   await page.getByRole("button", { name: "Watch a run" }).click();
   await page.getByRole("button", { name: "Back to the lesson" }).click(simulationWait);
   await page.getByLabel("Name of the lesson").fill(title);
-  await page.getByRole("button", { name: "A network partition" }).click();
+  await page.getByRole("button", { name: "Half the class goes offline" }).click();
   await page.getByRole("button", { name: "Remove this act" }).click();
   await page.getByRole("button", { name: "Pizza on Friday?" }).click();
   await page.getByLabel("Prompt on students’ phones").fill("Tea or coffee?");
@@ -59,7 +58,7 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   // The bots must join the act even if Next is pressed immediately.
   await pressNext(page);
   const now = page.getByRole("region", { name: "Now" });
-  await expect(now.getByRole("heading")).toHaveText("1 The primary crashes");
+  await expect(now.getByRole("heading")).toHaveText("1 Asynchronous replication");
   for (const seat of seats) await seat.getByRole("button", { name: "No, some are gone" }).press("Enter");
   await pressNext(page);
   for (const seat of seats) {
@@ -67,7 +66,6 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
     expect(await seat.evaluate("faultline.state().act.task.ask")).toBe("Tea or coffee?");
     await seat.getByRole("button", { name: "Vote" }).press("Enter");
   }
-  await crashAndRestartWhenAsked(seats);
   await expect(now.locator("[aria-current=step]")).toHaveText("Explain");
   await showTakeaway(page);
   await pressNext(page);
