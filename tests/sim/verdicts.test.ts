@@ -55,8 +55,8 @@ test.each(cases.filter(({ act }) => act.predict))(
   },
 );
 
-/** These turn on a majority of four or five sites, and the console asks a smaller class to add bots. */
-const needMoreThanThree = ["four-lose-two", "five-lose-two"];
+/** Three sites cannot survive two crashes, and the console asks such a class to add bots. */
+const needMoreThanThree = ["five-lose-two"];
 const classSizes = isFullRun ? [3, 13, 60] : [13];
 
 test.each(cases.flatMap((each) => classSizes.map((students) => ({ ...each, students }))))(
