@@ -1,4 +1,4 @@
-# Tests the portable archive, and attaches it to the release of a version tag.
+# Tests the code and the portable archive, and attaches the archive and the package to the release of a version tag.
 name: Release
 
 on:
@@ -17,14 +17,18 @@ jobs:
       - uses: actions/setup-node@v5.0.0
         with:
           node-version: 24
+      - name: Check that the tag names this version
+        run: test "$GITHUB_REF_NAME" = "v$(node -p "require('./package.json').version")"
       - run: npm ci
+      - run: npm test
       - run: npm test -- tests/e2e/portable.spec.ts --project=stories
         env:
           FAULTLINE_CHROMIUM: /usr/bin/google-chrome
       - run: npm run portable -- faultline.zip
+      - run: npm pack
       - run: gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --generate-notes
         env:
           GH_TOKEN: ${{ github.token }}
-      - run: gh release upload "$GITHUB_REF_NAME" faultline.zip --clobber
+      - run: gh release upload "$GITHUB_REF_NAME" faultline.zip faultline-*.tgz --clobber
         env:
           GH_TOKEN: ${{ github.token }}
