@@ -24,6 +24,7 @@ export const topicsByGroup = {
   Reference: {
     presets: "Systems compared",
     glossary: "Glossary",
+    classroom: "Rules of a live class",
     "lesson-format": "Lesson format",
     settings: "Settings",
     scripting: "Browser scripting",

@@ -1,4 +1,5 @@
 import { formatSource, type Source } from "@/lib/cluster/presets/source";
+import { groupBy } from "@/lib/kernel/lists";
 
 export function escapeMarkdown(text: string): string {
   return text.replaceAll(/[\\`*<[\]|~]|(?<!\w)_|_(?!\w)/g, "\\$&");
@@ -20,6 +21,14 @@ export const small = (text: string) => `<small>${text}</small>`;
 export function table(headers: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]) => `| ${cells.join(" | ")} |`;
   return [line(headers), line(headers.map(() => "---")), ...rows.map(line)].join("\n");
+}
+
+/** Joins the rows that differ only in their first cell. */
+export function mergeRows(rows: readonly (readonly [string, ...string[]])[]): string[][] {
+  return [...groupBy(rows, (row) => row.slice(1).join("|")).values()].map((same) => [
+    same.map(([name]) => name).join("; "),
+    ...(same[0]?.slice(1) ?? []),
+  ]);
 }
 
 export const list = (items: readonly string[]) => items.map((each) => `- ${each}`).join("\n");

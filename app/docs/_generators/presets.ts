@@ -10,18 +10,21 @@ import { type ErrorCode, errorCodes } from "@/lib/protocol/error-code";
 import { expectedOf } from "@/lib/simulator/scenario/expected/all";
 import { measuredOf } from "@/lib/simulator/scenario/measured/all";
 import { documentedSection, expectedSection, measuredSection } from "./fault-behaviour";
-import { blocks, code, escapeMarkdown, list, small, sourceList, table } from "./markdown";
+import { blocks, code, escapeMarkdown, list, mergeRows, small, sourceList, table } from "./markdown";
 
-/** One row per system, answering the same questions as the app's system finder. */
+/** Answers the questions of the app's system finder, with one row for the systems that share their answers. */
 export function comparisonTable(): string {
-  const rows = groupsBy(whoWrites)
-    .flatMap((group) => group.presets)
-    .map((preset) => [
-      `[${escapeMarkdown(preset.title)}](presets/${preset.name}.md)`,
-      ...questions.map(({ answerOf }) => escapeMarkdown(answerOf(preset))),
-      measuredOf(preset.name) === undefined ? "Documented" : "Measured",
-    ]);
-  return table(["System", ...questions.map(({ title }) => title), "Evidence"], rows);
+  const presets = groupsBy(whoWrites).flatMap((group) => group.presets);
+  const rows = mergeRows(
+    presets.map((preset) => {
+      const link = `[${escapeMarkdown(preset.title)}](presets/${preset.name}.md)`;
+      return [
+        measuredOf(preset.name) === undefined ? link : `**${link}**`,
+        ...questions.map(({ answerOf }) => escapeMarkdown(answerOf(preset))),
+      ];
+    }),
+  );
+  return table(["Systems", ...questions.map(({ title }) => title)], rows);
 }
 
 /** The complete Markdown page of one system. */

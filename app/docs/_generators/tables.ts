@@ -7,7 +7,7 @@ import { settingTexts } from "@/lib/protocol/settings";
 import type { DataType } from "@/lib/protocol/site/replicated-op";
 import { bundledLessons } from "@/lib/teaching/lesson/bundled/all";
 import { glossaryTables } from "./glossary";
-import { code, escapeMarkdown, escapeOutsideCode, list, table } from "./markdown";
+import { code, escapeMarkdown, escapeOutsideCode, list, mergeRows, table } from "./markdown";
 import { comparisonTable } from "./presets";
 import { verbTable } from "./verbs";
 
@@ -49,12 +49,13 @@ const tables = {
   "lesson facts": () =>
     table(
       ["Lesson", "Claim about real systems", "Source"],
-      bundledLessons.flatMap(({ lesson, facts = [] }) =>
-        facts.map(({ says, source }) => [
-          escapeMarkdown(lesson.name),
-          escapeMarkdown(says),
-          escapeMarkdown(source),
-        ]),
+      mergeRows(
+        bundledLessons.flatMap(({ lesson, facts = [] }) =>
+          facts.map(
+            ({ says, source }) =>
+              [escapeMarkdown(lesson.name), escapeMarkdown(says), escapeMarkdown(source)] as const,
+          ),
+        ),
       ),
     ),
   shapes: () =>

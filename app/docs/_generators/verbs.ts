@@ -103,6 +103,6 @@ export function verbTable(): string {
 
 function allowedValues({ enum: names, minimum, maximum }: Field): string {
   if (names !== undefined) return ` (${names.map((name) => `"${name}"`).join(", ")})`;
-  if (minimum === undefined || maximum === undefined) return "";
+  if (minimum === undefined || maximum === undefined || minimum === Number.MIN_SAFE_INTEGER) return "";
   return maximum === Number.MAX_SAFE_INTEGER ? ` (from ${minimum})` : ` (${minimum} to ${maximum})`;
 }
