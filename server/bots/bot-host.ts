@@ -3,6 +3,7 @@ import { allParts } from "../../lib/cluster/engine/all-parts";
 import type { Peer } from "../../lib/cluster/net/link";
 import { whileConnected } from "../../lib/cluster/net/manager";
 import { type OpenRelay, type Relay, type RelayEvents, relayOverSocket } from "../../lib/cluster/net/relay";
+import { byteCodec, type Codec } from "../../lib/cluster/runtime/codec";
 import { createMemoryDisk } from "../../lib/cluster/runtime/disk";
 import { createRecorder, type Recorder } from "../../lib/cluster/runtime/recorder";
 import { requestWithTimeout } from "../../lib/cluster/runtime/requests";
@@ -26,6 +27,7 @@ import { clientTimeoutMs } from "../../lib/protocol/limits";
 import type { Outcome } from "../../lib/protocol/operation";
 import { createSessionTokens, type SessionToken } from "../../lib/protocol/session-token";
 import { type BotTime, createBotClock } from "./bot-clock";
+import { withSharedWrites } from "./shared-writes";
 
 /** Without a token the operation belongs to a session of the bot itself. */
 type BotRequest = SeatClientRequest & { readonly token?: SessionToken };
@@ -104,6 +106,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
     const linked = createLinkedSite({
       identity: { site: city, index, seed, incarnation, firstLife, receipts: "none" },
       parts: allParts,
+      codec: options.hub.codec,
       recorder: trace,
       disk,
       now: clock.now,
@@ -243,8 +246,16 @@ function withoutTrust(message: CoordinatorToSite): CoordinatorToSite {
   return { ...message, view: { ...view, cluster: { ...view.cluster, trustEmptyDisk: false } } };
 }
 
-/** Frame handlers by peer, for in-thread delivery between the bots of a lab. */
-export type BotHub = Map<string, RelayEvents["onFrame"]>;
+/** What the bots of a lab share. */
+export type BotHub = {
+  /** Frame handlers by peer, for in-thread delivery. */
+  readonly peers: Map<string, RelayEvents["onFrame"]>;
+  readonly codec: Codec<Uint8Array>;
+};
+
+export function createBotHub(): BotHub {
+  return { peers: new Map(), codec: withSharedWrites(byteCodec) };
+}
 
 /** Reaches students through the server's relay and other bots in-thread. The fault layer above sees no difference. */
 function relayForBot(options: {
@@ -253,22 +264,23 @@ function relayForBot(options: {
   readonly self: Peer;
   readonly hub: BotHub;
 }): OpenRelay {
-  const { self, hub } = options;
+  const { self } = options;
+  const { peers } = options.hub;
   const name = nameOf(self);
   return (events, timing): Relay => {
     const relay = relayOverSocket(options.origin, options.auth)(events, timing);
-    hub.set(name, events.onFrame);
+    peers.set(name, events.onFrame);
     return {
       isReachable: relay.isReachable,
       isIdle: relay.isIdle,
       send(to, lane, frame) {
-        if (!hub.has(nameOf(to))) return relay.send(to, lane, frame);
+        if (!peers.has(nameOf(to))) return relay.send(to, lane, frame);
         // Look the peer up again: it may have left in the meantime.
-        setImmediate(() => hub.get(nameOf(to))?.(self, frame));
+        setImmediate(() => peers.get(nameOf(to))?.(self, frame));
         return true;
       },
       close() {
-        hub.delete(name);
+        peers.delete(name);
         relay.close();
       },
     };

@@ -3,7 +3,7 @@ import { unreachable } from "../../lib/kernel/assert";
 import type { LabCode, SeatId } from "../../lib/protocol/ids";
 import { type Bot, createBot } from "./bot";
 import { createBotTime } from "./bot-clock";
-import type { BotHub } from "./bot-host";
+import { type BotHub, createBotHub } from "./bot-host";
 import type { BotCommand, BotThreadData } from "./bots";
 
 /**
@@ -33,7 +33,7 @@ function createBotPool(
           const lab = claim.code;
           bots.get(claim.seatId)?.bot.leave();
           // Only its bots refer to a lab's hub, so it is freed with the last of them.
-          const hub = botsIn(lab)[0]?.hub ?? new Map();
+          const hub = botsIn(lab)[0]?.hub ?? createBotHub();
           const bot = createBot({ claim, hasLostDisk, origin, time, hub, onError });
           bots.set(claim.seatId, { lab, hub, bot });
           return;

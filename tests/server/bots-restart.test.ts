@@ -7,6 +7,7 @@ import { must } from "@/lib/kernel/assert";
 import { cityOf } from "@/lib/protocol/format";
 import { createBot } from "@/server/bots/bot";
 import { createBotTime, sharedMs } from "@/server/bots/bot-clock";
+import { createBotHub } from "@/server/bots/bot-host";
 import { claimSeat, command, createLab, openConsole, startServer, until } from "./harness";
 import { createMemoryStore } from "./memory-store";
 
@@ -30,7 +31,7 @@ async function classWithBots(request: object, bots: number, { expect, onTestFini
     hasLostDisk: false,
     origin: server.origin,
     time: createBotTime({ wallMs: Date.now(), atMs: sharedMs() }),
-    hub: new Map(),
+    hub: createBotHub(),
     onError: (error) => void server.errors.push(error),
   });
   onTestFinished(async () => {

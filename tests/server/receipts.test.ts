@@ -7,6 +7,7 @@ import type { Operation, Outcome } from "../../lib/protocol/operation";
 import { sessionOf } from "../../lib/protocol/seat-name";
 import { createBot } from "../../server/bots/bot";
 import { createBotTime, sharedMs } from "../../server/bots/bot-clock";
+import { createBotHub } from "../../server/bots/bot-host";
 import { authOf } from "./fake-seat";
 import {
   type Created,
@@ -79,7 +80,7 @@ async function startAct(server: TestServer, lab: Created) {
     return found;
   }
   const time = createBotTime({ wallMs: Date.now(), atMs: sharedMs() });
-  const hub = new Map();
+  const hub = createBotHub();
   const onError = (error: unknown) => void server.errors.push(error);
   const sites = ["mumbai", "frankfurt"].map((site) =>
     createBot({ claim: seat(site, 1), hasLostDisk: false, origin: server.origin, time, hub, onError }),

@@ -4,6 +4,7 @@ import { must } from "@/lib/kernel/assert";
 import type { Command } from "@/lib/protocol/lab/command";
 import { createBot } from "@/server/bots/bot";
 import { createBotTime, sharedMs } from "@/server/bots/bot-clock";
+import { createBotHub } from "@/server/bots/bot-host";
 import { claimSeat, command, createLab, openConsole, startServer, until } from "./harness";
 import { createMemoryStore } from "./memory-store";
 
@@ -35,7 +36,7 @@ export async function socketClass(
     const time = createBotTime({ wallMs: Date.now(), atMs: sharedMs() });
     const onError = (error: unknown) => void server.errors.push(error);
     sites.push(
-      createBot({ claim, hasLostDisk: false, origin: server.origin, time, hub: new Map(), onError }),
+      createBot({ claim, hasLostDisk: false, origin: server.origin, time, hub: createBotHub(), onError }),
     );
     await until("the student is here", isEverybodyHere);
     return claim;

@@ -6,7 +6,7 @@ import type { Parts } from "../engine/parts";
 import type { EngineIdentity, EngineSnapshot, JournalRecord } from "../engine/types";
 import type { LinkInfo, LinkStatus, Peer } from "../net/link";
 import { createMesh, type MeshOptions, type SiteMesh } from "../net/mesh";
-import { byteCodec } from "../runtime/codec";
+import { byteCodec, type Codec } from "../runtime/codec";
 import type { Recorder } from "../runtime/recorder";
 import { createSiteHost, type SiteHost, type SitePorts } from "../runtime/site-host";
 import { createDirectLinkLog } from "./direct-link-log";
@@ -20,6 +20,8 @@ type LinkedSiteOptions = Pick<
 > & {
   readonly identity: EngineIdentity;
   readonly parts: Parts;
+  /** `byteCodec` unless given. */
+  readonly codec?: Codec<Uint8Array>;
   /** Outlives the incarnation, so event numbers continue across restarts. */
   readonly recorder: Recorder;
   /** Its role or the faults have changed, so its last status report is out of date. */
@@ -89,7 +91,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
         if (body.kind === "role") after(0, options.onReportDue);
       },
     },
-    codec: byteCodec,
+    codec: options.codec ?? byteCodec,
     send(to, lane, frame, message) {
       page?.onSent(to, message);
       mesh.send(to, lane, "engine", frame);

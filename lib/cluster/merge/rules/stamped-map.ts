@@ -84,8 +84,8 @@ export type StampedMap = {
   readonly copy: () => StampedKey[];
 };
 
-/** One register: its winning write (`top`) and the latest writes offered to it. */
-type Cell = { top: Stamped; readonly recent: Stamped[] };
+/** One register: its winning write (`top`), the latest writes offered to it, and its number of slots in the ring. */
+type Cell = { top: Stamped; readonly recent: Stamped[]; slots: number };
 type Row = { whole: Cell | null; readonly fields: Map<string, Cell> };
 
 /**
@@ -99,18 +99,20 @@ const maxRecentTotal = limits.logEntries;
 export function createStampedMap(compare: Compare): StampedMap {
   const rows = new Map<string, Row>();
   let floor = 0;
-  /** Ring buffer that enforces `maxRecentTotal`. */
-  const ring: { readonly cell: Cell; readonly stamped: Stamped }[] = [];
+  /** The cell of each recent offer. It enforces `maxRecentTotal` without retaining a write that its cell has dropped. */
+  const ring: Cell[] = [];
   let offers = 0;
 
   function remember(cell: Cell, stamped: Stamped): void {
     cell.recent.push(stamped);
     if (cell.recent.length > maxRecentPerCell) cell.recent.shift();
     const oldest = ring[offers % maxRecentTotal];
-    ring[offers % maxRecentTotal] = { cell, stamped };
+    ring[offers % maxRecentTotal] = cell;
+    cell.slots += 1;
     offers += 1;
-    // The evicted write is first in its cell, unless the cell already dropped it.
-    if (oldest !== undefined && oldest.cell.recent[0] === oldest.stamped) oldest.cell.recent.shift();
+    if (oldest === undefined) return;
+    oldest.slots -= 1;
+    if (oldest.recent.length > oldest.slots) oldest.recent.shift();
   }
 
   function rowOf(key: string): Row {
@@ -161,7 +163,7 @@ export function createStampedMap(compare: Compare): StampedMap {
         cell.top = conflict.winner;
         return [conflict, ...conflicts];
       }
-      const fresh: Cell = { top: offered, recent: [] };
+      const fresh: Cell = { top: offered, recent: [], slots: 0 };
       remember(fresh, offered);
       if (field === null) row.whole = fresh;
       else row.fields.set(field, fresh);
