@@ -183,8 +183,9 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       handle: withRecordings(async (lab, exchange) => {
         const { response } = exchange;
         await lab.experiments?.catchUp();
-        const { code, title, expiresAt, experiments } = lab.snapshot(identifyReader(lab, exchange));
-        const beganAt = new Date(lab.state().createdAtMs).toISOString();
+        const experiments = lab.allExperiments(identifyReader(lab, exchange));
+        const { code, title, createdAtMs, expiresAtMs } = lab.state();
+        const [beganAt, expiresAt] = [createdAtMs, expiresAtMs].map((ms) => new Date(ms).toISOString());
         if (experiments) sendJson(response, 200, { code, title, beganAt, expiresAt, experiments });
         else sendError(response, apiError("NOT_FOUND", "This lab has a lesson, and so a lesson report."));
       }),
@@ -209,7 +210,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
           const extraFields = {
             missing: pod.value.missing(),
             ...(acts && { acts }),
-            experiments: lab.snapshot().experiments,
+            experiments: lab.allExperiments(),
           };
           const client = new AbortController();
           response.once("close", () => client.abort());

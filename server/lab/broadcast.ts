@@ -43,7 +43,13 @@ const seatInterval: ThrottleInterval = { minMs: 500, maxMs: 800 };
 
 /** Strips teacher-only data, which would give the answer away or show unread text. */
 function withoutTeacherData(lab: LabSnapshot): LabSnapshot {
-  const { pagePreviews: _, reportToken: _token, predicted: _predicted, ...snapshot } = lab;
+  const {
+    pagePreviews: _,
+    experimentList: _list,
+    reportToken: _token,
+    predicted: _predicted,
+    ...snapshot
+  } = lab;
   return { ...snapshot, teacher: null };
 }
 

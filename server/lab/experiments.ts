@@ -12,10 +12,10 @@ import { every } from "../../lib/cluster/net/timing";
 import type { Cluster } from "../../lib/protocol/cluster";
 import { cityOf } from "../../lib/protocol/format";
 import type { PodId } from "../../lib/protocol/ids";
-import type { Experiment, ExperimentFigures } from "../../lib/protocol/lab/experiment";
+import type { Experiment, ExperimentFigures, ListedExperiment } from "../../lib/protocol/lab/experiment";
 import type { ShownResult } from "../../lib/protocol/lab/projector";
 import { notMeasured } from "../../lib/protocol/lab/result/parts";
-import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
+import type { LabSnapshot, PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import { countDropped } from "../../lib/protocol/lab/text-merge";
 import { chosenSystem } from "../../lib/teaching/lesson/system-label";
 import type { ServerClock } from "../clock";
@@ -50,6 +50,12 @@ function tellsFailoverOf({ kind, fromMs, result }: ExperimentFigures, known: Exp
   const isDueToSplit =
     known.kind === "failover" && failover?.tookMs === notMeasured && !known.result.recovery;
   return kind === "partition" && isDueToSplit && untilMs > fromMs && untilMs < result.untilMs;
+}
+
+function listed(experiment: Experiment): ListedExperiment {
+  const { id, pod, system, kind, isInjected, prediction } = experiment;
+  const headline = summaryOf(experiment, cityOf).headline.join(" ");
+  return { id, pod, system, kind, isInjected, headline, ...(prediction && { prediction }) };
 }
 
 export function createExperiments({ log, clock, pods, pastActs, pages, onChange, onError }: Options) {
@@ -241,11 +247,23 @@ export function createExperiments({ log, clock, pods, pastActs, pages, onChange,
     return { ...pod, result: { id, kind, slide: shown.slide, headline, detail: (origin + detail).trim() } };
   }
 
+  /** A result with its pictures takes 3 KB, so pages get only those that they can draw. */
+  function snapshot(marked: readonly Experiment[]): Pick<LabSnapshot, "experiments" | "experimentList"> {
+    const current = pods().flatMap(({ id }) => [
+      shownResult(id)?.id,
+      marked.findLast(({ pod }) => groupName(pod) === groupName(id))?.id,
+    ]);
+    return {
+      experiments: marked.filter(({ id }) => current.includes(id)),
+      experimentList: marked.map(listed),
+    };
+  }
+
   /** Called as a pause ends, so that the outage which it caused is older than the result. */
   async function renew(): Promise<void> {
     for (const shown of Object.values(log.state().shown))
       if (shown.id !== null) await log.commit({ ...shown, atMs: clock.wall() });
   }
 
-  return { all, catchUp, show, renew, finish, withResult, close };
+  return { all, catchUp, show, renew, finish, withResult, snapshot, close };
 }

@@ -1,6 +1,7 @@
 import { must } from "../../lib/kernel/assert";
 import { once } from "../../lib/kernel/once";
 import type { LabCode, PodId, SeatId, SiteId } from "../../lib/protocol/ids";
+import type { Experiment } from "../../lib/protocol/lab/experiment";
 import type { SideAnswer } from "../../lib/protocol/lab/room";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { ActRun } from "../../lib/teaching/lesson/state";
@@ -37,7 +38,7 @@ import { seatById } from "./seats";
 import { createSharedPages, type SharedPages } from "./shared-pages";
 import { activeLesson, classPod, hasGroups, hasOneCluster, type LabState, podOf } from "./state";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
-import type { Reader } from "./text-visibility";
+import { type Reader, redactorsOf } from "./text-visibility";
 
 /** One running class, with its pods and seats. */
 export type Lab = {
@@ -67,6 +68,8 @@ export type Lab = {
   readonly pages: SharedPages;
   /** The teacher's, unless another reader is given. */
   readonly snapshot: (reader?: Reader) => LabSnapshot;
+  /** Every experiment, as the reader may see it. Undefined while the class follows a lesson. */
+  readonly allExperiments: (reader?: Reader) => Experiment[] | undefined;
   /** Subscribes a page to snapshots. */
   readonly subscribe: Broadcast["subscribe"];
   /** Broadcasts a snapshot immediately. */
@@ -237,7 +240,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       ...(projector && { projector }),
       ...predictions.snapshot(),
       ...(marked && {
-        experiments: marked,
+        ...experiments.snapshot(marked),
         reportToken: reportTokenOf(state()),
       }),
       pods: allPods()
@@ -306,6 +309,8 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     pages,
     studentText: createStudentTextIndex(store, state),
     snapshot: (reader = "teacher") => snapshots()[reader](),
+    allExperiments: (reader = "teacher") =>
+      activeExperiments() ? redactorsOf(state())[reader].within(markedExperiments(state())) : undefined,
     pods: allPods,
     pod: (id) => pods.get(id) ?? null,
     subscribe: broadcast.subscribe,

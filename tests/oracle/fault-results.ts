@@ -231,7 +231,8 @@ export function checkLosses(
 
 export function checkPages(lab: OpenLab, experiment: Experiment): void {
   const snapshot = lab.lab().snapshot();
-  const { code, experiments = [] } = snapshot;
+  const { code } = snapshot;
+  const experiments = lab.experiments();
   const report = { code, title: "", beganAt: "2026-01-01", expiresAt: "2026-01-02", experiments };
   const status = { lab: snapshot, pod: lab.pod(), server: "connected", latest: undefined } as const;
   const pages = [

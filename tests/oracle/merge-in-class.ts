@@ -124,7 +124,7 @@ const byName = <Side extends { name: string }>(sides: readonly Side[]) =>
   sides.toSorted((a, b) => a.name.localeCompare(b.name));
 
 function checkRecord(lab: OpenLab, { bySide, winner }: Expected): void {
-  const [experiment, ...others] = lab.lab().snapshot().experiments ?? [];
+  const [experiment, ...others] = lab.experiments();
   ok(experiment?.kind === "merge" && others.length === 0, "there is one experiment, a merge");
   for (const merge of [experiment.result.merge?.votes, lab.currentMerge()]) {
     const sides = must(merge, "a record").bySide.filter(({ cast }) => cast > 0);

@@ -117,7 +117,8 @@ test("the report keeps the shared page's comparison with its partition, masked u
     await lab.command(split, 3000);
     await lab.command({ do: "repair" });
     expect(lab.experiments().map(({ page }) => page)).toEqual([{ ...pageWith(1), dropped: 1 }, undefined]);
-    const { code, experiments = [] } = lab.lab().snapshot("room");
+    const { code } = lab.lab();
+    const experiments = lab.lab().allExperiments("room") ?? [];
     const report = { code, title: "", beganAt: "2026-01-01", expiresAt: "2026-01-02", experiments };
     const sheet = textOf(createElement(ExperimentsSheet, { report, actions: null }));
     expect(sheet).toContain("Last-write-wins dropped 1 edit of the shared page. The CRDT kept it.");

@@ -38,6 +38,33 @@ async function splitVoteAndHeal(lab: OpenLab): Promise<void> {
   await lab.command({ do: "repair" }, 0);
 }
 
+test("a snapshot has the result on show and the latest one, and only lists the others", () =>
+  inOpenLab({ preset: "yjs", students: 4 }, async (lab) => {
+    for (let n = 0; n < 3; n += 1) {
+      await splitVoteAndHeal(lab);
+      await lab.time.sleep(8000);
+    }
+    const carried = () =>
+      lab
+        .lab()
+        .snapshot("room")
+        .experiments?.map(({ id }) => id);
+    expect(carried()).toEqual([3]);
+    await lab.command({ do: "showResult", id: 1 });
+    expect(carried()).toEqual([1, 3]);
+    expect(sceneOf(lab.lab().snapshot("room"))).toMatchObject({ experiment: lab.experiments()[0] });
+    expect(
+      lab
+        .lab()
+        .snapshot()
+        .experimentList?.map(({ id }) => id),
+    ).toEqual([1, 2, 3]);
+
+    await lab.command({ do: "reset" });
+    expect(carried()).toEqual([3]);
+    expect(lab.experiments()).toHaveLength(3);
+  }));
+
 test("[H19] a merge's result outlasts a bystander, more votes, a pause and a restart, until the next fault", () =>
   inOpenLab({ preset: "yjs", students: 5 }, async (lab) => {
     await lab.vote(0, 4);
@@ -175,7 +202,7 @@ test("a takeover's timeline calls no site cut off because its peer joined later,
     await lab.vote(0, 1);
     lab.phone(0).setOffline(true);
     await lab.time.sleep(15_000);
-    const timeline = lab.lab().snapshot().experiments?.[0]?.mechanisms[0];
+    const timeline = lab.experiments()[0]?.mechanisms[0];
     assert(timeline?.kind === "timeline", "a timeline");
     expect(timeline.lanes.slice(0, 2).map(({ spans }) => spans.map(({ label }) => label))).toEqual([
       ["primary", "offline"],

@@ -77,11 +77,7 @@ test("a restarted server does not count a latecomer among the sides of an earlie
     await lab.vote(0, 1, 2);
     await lab.command({ do: "repair" }, 8000);
     await lab.join(1);
-    const merges = () =>
-      lab
-        .lab()
-        .snapshot()
-        .experiments?.map((each) => each.result.merge?.votes);
+    const merges = () => lab.experiments().map((each) => each.result.merge?.votes);
     const before = merges();
     expect(before).toMatchObject([{ bySide: [{ cast: 2 }, { cast: 1 }] }]);
     lab.server.inject({ kind: "crash", forMs: 2000 });
@@ -94,11 +90,7 @@ test("a site that joins after the heal, and tries to vote before it has caught u
     await split(lab);
     await lab.vote(0, 1, 2, 2, 2);
     await lab.command({ do: "repair" }, 8000);
-    const merges = () =>
-      lab
-        .lab()
-        .snapshot()
-        .experiments?.map((each) => each.result.merge?.votes?.bySide);
+    const merges = () => lab.experiments().map((each) => each.result.merge?.votes?.bySide);
     const before = merges();
     expect(before).toMatchObject([
       [

@@ -99,7 +99,7 @@ test("[H22] a count stays a lower bound when the absent primary's student is rem
     await lab.time.sleep(15_000);
 
     expect(lab.pod().mayHaveSaved).toEqual(["mumbai"]);
-    expect(lab.lab().snapshot().experiments).toMatchObject([
+    expect(lab.experiments()).toMatchObject([
       { kind: "failover", result: { writes: { mayHaveSaved: ["mumbai"] } } },
     ]);
     expect(await lab.report()).toMatchObject({ mayHaveSaved: ["mumbai"] });
@@ -113,10 +113,7 @@ test("[H22] the logs of a failover give a lower bound while the old primary is o
     lab.phone(0).setOffline(true);
     await lab.time.sleep(15_000);
 
-    const logs = lab
-      .lab()
-      .snapshot()
-      .experiments?.[0]?.mechanisms.find(({ kind }) => kind === "logs");
+    const logs = lab.experiments()[0]?.mechanisms.find(({ kind }) => kind === "logs");
     expect(logs).toMatchObject({ missed: 2, isLowerBound: true });
   }));
 

@@ -13,10 +13,7 @@ async function tap(lab: OpenLab, ...voters: readonly number[]): Promise<void> {
 }
 
 function mergeIn(lab: OpenLab) {
-  const merge = lab
-    .lab()
-    .snapshot()
-    .experiments?.findLast((each) => each.kind === "merge");
+  const merge = lab.experiments().findLast((each) => each.kind === "merge");
   const { result, mechanisms } = must(merge, "a merge");
   const merges = result.merge?.votes;
   const winner = mechanisms.find((each) => each.kind === "lww-votes")?.sides.find(({ hasWon }) => hasWon);

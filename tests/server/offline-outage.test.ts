@@ -98,5 +98,5 @@ test("a failover is timed from when the sites lose their leader, not from when t
     await time.sleep(30_000);
     leader?.setOffline(true);
     await time.sleep(20_000);
-    expect(lab.snapshot().experiments?.[0]?.result.failover?.tookMs).toBeLessThan(15_000);
+    expect(lab.allExperiments()?.[0]?.result.failover?.tookMs).toBeLessThan(15_000);
   }));

@@ -81,7 +81,7 @@ function openLabIn(around: Surroundings) {
     admit: (phone: Phone) => void phones.push(phone),
     lab,
     pod,
-    experiments: () => lab().snapshot().experiments ?? [],
+    experiments: () => lab().allExperiments() ?? [],
     /** The last merge as it would be derived now. A stored one counts no later votes. */
     currentMerge: () => lab().pods()[0]?.experiments().at(-1)?.derive()?.figures.result.merge?.votes ?? null,
     phone: (index: number) => must(phones[index], "a phone"),

@@ -43,10 +43,7 @@ test("writes acknowledged after a promotion are not drawn as missing at the prom
     await time.sleep(8000);
     const { figures } = must(lab.snapshot().pods[0], "a pod");
     expect(figures.lostWrites).toBeGreaterThan(0);
-    expect(lab.snapshot().experiments?.[0]?.mechanisms.map(({ kind }) => kind)).toEqual([
-      "heartbeats",
-      "timeline",
-    ]);
+    expect(lab.allExperiments()?.[0]?.mechanisms.map(({ kind }) => kind)).toEqual(["heartbeats", "timeline"]);
   }));
 
 test("an act's logs tell apart the writes that an unfenced primary accepted after the promotion", () => {

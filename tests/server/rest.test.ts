@@ -137,9 +137,9 @@ describe("a lab", () => {
     );
     await run({ do: "crash", site: pod().snapshot().view.primary });
     await expect
-      .poll(() => running().snapshot().experiments?.[0], { timeout: 60_000 })
+      .poll(() => running().allExperiments()?.[0], { timeout: 60_000 })
       .toMatchObject({ kind: "failover" });
-    expect(running().snapshot().experiments?.[0]?.result.writes.lost).toBe(0);
+    expect(running().allExperiments()?.[0]?.result.writes.lost).toBe(0);
   });
 
   test.each([

@@ -38,9 +38,9 @@ async function playAct({ run, snapshot, healthy }: SocketClass): Promise<void> {
 
 async function failOver({ run, pod, snapshot, healthy }: SocketClass): Promise<void> {
   await healthy();
-  const before = snapshot().experiments?.length ?? 0;
+  const before = snapshot().experimentList?.length ?? 0;
   await run({ do: "crash", site: must(pod().view.primary, "a primary"), graceful: true });
-  await until("the failover has a result", () => snapshot().experiments?.length === before + 1);
+  await until("the failover has a result", () => snapshot().experimentList?.length === before + 1);
 }
 
 async function reportOf({ get, snapshot }: SocketClass) {

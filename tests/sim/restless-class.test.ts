@@ -77,7 +77,7 @@ test(
         lww: totalUnder("lww"),
       });
       expect(merge.mechanisms.map(({ kind }) => kind)).toEqual(["lww-votes", "crdt-votes"]);
-      expect(lab.lab().snapshot().experiments).toHaveLength(2);
+      expect(lab.experiments()).toHaveLength(2);
     }),
   600_000,
 );

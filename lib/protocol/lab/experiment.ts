@@ -42,6 +42,20 @@ export const experimentSchema = z.extend(figuresSchema, {
 });
 export type Experiment = z.infer<typeof experimentSchema>;
 
+/** A line in the console's list. */
+export const listedExperimentSchema = z.extend(
+  z.pick(experimentSchema, {
+    id: true,
+    pod: true,
+    system: true,
+    kind: true,
+    isInjected: true,
+    prediction: true,
+  }),
+  { headline: z.string() },
+);
+export type ListedExperiment = z.infer<typeof listedExperimentSchema>;
+
 /** The sandbox has no lab to number it. */
 export type ExperimentRecord = Omit<Experiment, "id" | "pod" | "system">;
 

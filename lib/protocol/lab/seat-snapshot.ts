@@ -104,7 +104,15 @@ export type SeatSnapshot = z.infer<typeof seatSnapshotSchema>;
 
 /** Avoids parsing with the schema, because the server runs it twice a second for each class. */
 export function seatSnapshotOf(lab: LabSnapshot, isPhone = false): SeatSnapshot {
-  const { lesson, pods, teacher: _, experiments: _experiments, reportToken: _token, ...shared } = lab;
+  const {
+    lesson,
+    pods,
+    teacher: _,
+    experiments: _experiments,
+    experimentList: _list,
+    reportToken: _token,
+    ...shared
+  } = lab;
   return {
     ...omit(shared, omitted.lab),
     cities: shared.cities.map((city) => trimCity(city, isPhone)),

@@ -6,7 +6,7 @@ import { siteLoadSchema } from "../load";
 import { positionSchema } from "../position";
 import { roleSchema, statusSchema, viewSchema } from "../view";
 import { citySnapshotSchema } from "./city";
-import type { Experiment } from "./experiment";
+import type { Experiment, ListedExperiment } from "./experiment";
 import { handStepSchema } from "./hand-step";
 import { comparisonSchema, dataChangeSchema, holdingSchema } from "./holding";
 import { lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
@@ -209,8 +209,10 @@ export const labSnapshotSchema = z.object({
 });
 export type LabSnapshot = Omit<z.infer<typeof labSnapshotSchema>, "pods"> & {
   pods: PodSnapshot[];
-  /** Without a lesson, oldest first. Only the console gets the token for their report. */
+  /** Without a lesson: for each cluster, the result on show and the latest one, oldest first. */
   experiments?: Experiment[] | undefined;
+  /** Only the console gets the list of them all, and the token for their report. */
+  experimentList?: ListedExperiment[] | undefined;
   reportToken?: string | undefined;
   /** Null on every page but the teacher's. */
   teacher: TeacherSnapshot | null;

@@ -3,7 +3,7 @@ import { createDeltaDecoder } from "../../kernel/changes";
 import { err } from "../../kernel/result";
 import { podIdSchema, siteIdSchema } from "../../protocol/ids";
 import type { ApiError } from "../../protocol/lab/api-error";
-import { experimentSchema } from "../../protocol/lab/experiment";
+import { experimentSchema, listedExperimentSchema } from "../../protocol/lab/experiment";
 import { sinceFaultSchema } from "../../protocol/lab/since";
 import { labSnapshotSchema, podSnapshotSchema } from "../../protocol/lab/snapshot";
 import { teacherSnapshotSchema } from "../../protocol/lab/teacher";
@@ -25,6 +25,7 @@ import { followUpgrade } from "./upgrade";
 const snapshotSchema = z.extend(labSnapshotSchema, {
   teacher: z.nullable(teacherSnapshotSchema),
   experiments: z.optional(z.array(experimentSchema)),
+  experimentList: z.optional(z.array(listedExperimentSchema)),
   reportToken: z.optional(z.string()),
   pods: z.array(z.extend(podSnapshotSchema, { since: z.optional(sinceFaultSchema) })),
 });

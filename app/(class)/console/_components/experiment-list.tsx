@@ -44,7 +44,7 @@ export function ResultControls({ lab, pod: { result }, run }: Props) {
 
 /** Every experiment so far, newest first. A click puts it on the projector. */
 export function ExperimentList({ lab, run }: Omit<Props, "pod">) {
-  const { experiments = [], code, reportToken } = lab;
+  const { experimentList: experiments = [], code, reportToken } = lab;
   if (experiments.length === 0) return null;
   return (
     <section aria-label="Experiments" className="mt-4 grid gap-1.5 text-base">
@@ -65,7 +65,7 @@ export function ExperimentList({ lab, run }: Omit<Props, "pod">) {
           className="rounded-xl border border-line bg-surface px-3 py-1.5 text-left hover:bg-sunken aria-[current=true]:border-text"
           onClick={() => void run("", { do: "showResult", id: each.id })}
         >
-          <b className="font-strong">{each.id}.</b> {summaryOf(each, cityOf).headline.join(" ")}{" "}
+          <b className="font-strong">{each.id}.</b> {each.headline}{" "}
           <span className="text-muted">
             {lab.oneCluster ? each.system : groupNameOf(each.pod)}
             {each.kind === "merge" && !each.isInjected && ", phones offline"}

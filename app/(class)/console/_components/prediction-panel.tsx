@@ -29,7 +29,8 @@ export function QuestionButtons({ run }: Pick<Props, "run">) {
 
 /** The class's answers, until the question has its result, or why it will get none. */
 export function PendingAnswers({ lab, pod: { id, question, marked }, run }: Props) {
-  const isWithdrawn = marked && !lab.experiments?.some(({ prediction }) => prediction?.poll === marked.poll);
+  const isWithdrawn =
+    marked && !lab.experimentList?.some(({ prediction }) => prediction?.poll === marked.poll);
   if (isWithdrawn)
     return (
       <p role="status" className="mb-3 rounded-2xl bg-sunken px-3 py-2 text-base">
