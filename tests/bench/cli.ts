@@ -9,6 +9,7 @@ import { benchFailover } from "./failover";
 import { benchGrowth } from "./growth";
 import { hallParts } from "./hall";
 import { benchLeaderCpu, benchPrimaryCpu, benchThrottledLeader } from "./leading-phone";
+import { benchLecture } from "./lecture";
 import { benchLong } from "./long";
 import { benchLossyLink } from "./lossy-link";
 import { benchMemory } from "./memory";
@@ -60,6 +61,7 @@ const benches: Readonly<Record<string, Bench>> = {
   school: { run: benchSchool, needsBuild: true },
   cut: { run: benchCutClass, needsBuild: true },
   long: { run: benchLong, needsBuild: true },
+  lecture: { run: benchLecture },
   report: { run: benchReport, needsBuild: true, program: "prlimit" },
   experiments: { run: benchExperiments },
   abandoned: { run: benchAbandoned },
