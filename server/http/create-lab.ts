@@ -22,13 +22,15 @@ export type CreationOptions = AccessOptions & {
   readonly lessonNamed: LessonLookup;
 };
 
+const notALessonId = "expected a bundled lesson's id, or a lesson as a JSON object, not as text";
+
 const newLabSchema = z.strictObject({
   kind: z.literal("try").optional(),
   title: z.string().trim().max(limits.labTitleChars).default(""),
   preset: z.string().max(64).optional(),
   scenario: z.string().max(128).optional(),
   /** A bundled lesson's name, or a complete custom lesson. */
-  lesson: z.union([z.string().max(64), z.looseObject({})]).optional(),
+  lesson: z.union([z.string().max(64, notALessonId), z.looseObject({})]).optional(),
   /** False: the lesson waits for students to cause their faults, however long they take. */
   deadlines: z.boolean().default(true),
   sites: z.int().min(1).max(limits.sitesPerPod).optional(),

@@ -45,7 +45,8 @@ export async function readJson(
   }
   if (bytes === 0) return ok({});
   try {
-    const body: unknown = JSON.parse(Buffer.concat(chunks).toString("utf8"));
+    // Unlike `toString`, this drops the byte order mark that Windows editors add.
+    const body: unknown = JSON.parse(new TextDecoder().decode(Buffer.concat(chunks)));
     return nestsDeeper(body, limits.messageDepth)
       ? err(apiError("BAD_REQUEST", `The body nests deeper than ${limits.messageDepth} levels.`))
       : ok(body);

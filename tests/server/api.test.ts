@@ -90,10 +90,15 @@ test("accepts a custom lesson, and reports the path of an error in one", async (
     [{ ...lesson, version: 2 }, 400, "newer Faultline"],
     [{ ...lesson, name: "x".repeat(limits.lessonBytes) }, 413, "256 KB"],
     ["nobody-wrote-this", 400, "$.lesson"],
+    ["name: A lesson in YAML\n".repeat(4), 400, "a lesson as a JSON object"],
   ] as const) {
     const { status: answered, body } = await post(url, { lesson: wrong });
     expect([answered, body.error.message]).toEqual([status, expect.stringContaining(place)]);
   }
+});
+
+test("a JSON body may begin with a byte order mark", async () => {
+  expect((await post(`${server.origin}/api/labs`, "\uFEFF{}")).status).toBe(201);
 });
 
 test("unknown codes and endpoints return 404 in the standard error shape", async () => {
