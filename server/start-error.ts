@@ -39,14 +39,23 @@ export function isStoreError(error: unknown): boolean {
 
 /** A storage error message for pages, without server paths. Null for other errors. */
 export function publicStoreMessage(error: unknown): string | null {
+  return describeStoreError(error, "this was not stored");
+}
+
+/** The same for the console, for as long as the error lasts. */
+export function describeStoreOutage(error: unknown): string | null {
+  return describeStoreError(error, "commands and new students are refused, and failovers may wait");
+}
+
+function describeStoreError(error: unknown, effect: string): string | null {
   if (!isStoreError(error)) return null;
   const code = codeOf(error);
   if (code === "SQLITE_FULL" || code === "ENOSPC")
-    return "The server's disk is full, so this was not stored. Labs will resume automatically once the administrator frees some space.";
+    return `The server's disk is full, so ${effect}. Labs will resume automatically once the administrator frees some space.`;
   if (code === "DATA_GONE")
-    return "The server's data folder was deleted or moved, so this was not stored. The administrator must put it back or restart the server.";
+    return `The server's data folder was deleted or moved, so ${effect}. The administrator must put it back or restart the server.`;
   if (isDamaged(code))
-    return "The server's database is damaged, so this was not stored. The administrator must restart the server from a backup or with an empty data folder.";
+    return `The server's database is damaged, so ${effect}. The administrator must restart the server from a backup or with an empty data folder.`;
   return `The server cannot store anything at the moment (${code}). The server log has the details.`;
 }
 

@@ -18,8 +18,10 @@ function fromServer(note: Recorded) {
     const state = isInDoubt ? "unknown" : canWrite ? "up" : "down";
     return { is: "availability", state, isScenario, wasUnseen } as const;
   }
-  if (serverDownMs !== undefined)
-    return { is: "server-outage", forMs: serverDownMs, isRestart: note.isRestart ?? false } as const;
+  if (serverDownMs !== undefined) {
+    const { isRestart = false, isStoreDown = false } = note;
+    return { is: "server-outage", forMs: serverDownMs, isRestart, isStoreDown } as const;
+  }
   if (blackout) return { is: "blackout", ...blackout } as const;
   if (outdated) return { is: "upgrade", site: outdated } as const;
   if (writtenOff) return { is: "write-off", sites: writtenOff } as const;

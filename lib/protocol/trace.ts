@@ -209,6 +209,8 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     serverDownMs: z.optional(z.number()),
     /** With `serverDownMs`: it had stopped, and not merely stalled. */
     isRestart: z.optional(z.literal(true)),
+    /** With `serverDownMs`: the coordinator was waiting for its store, as when the disk is full. */
+    isStoreDown: z.optional(z.literal(true)),
     /** From the coordinator: the lab server had lost its class for this long, until now, and these sites are not back. */
     blackout: z.optional(z.object({ forMs: z.number(), away: podSitesSchema })),
     /** From the coordinator: this site's page is of another version than the lab server, and is about to reload. */

@@ -45,6 +45,7 @@ const seatInterval: ThrottleInterval = { minMs: 500, maxMs: 800 };
 function withoutTeacherData(lab: LabSnapshot): LabSnapshot {
   const {
     pagePreviews: _,
+    storeProblem: _problem,
     experimentList: _list,
     reportToken: _token,
     predicted: _predicted,

@@ -30,6 +30,8 @@ import { seatsByCity, seatsInCity } from "./seats";
 import { activeLesson, hasGroups, type LabState, podOf, seatsOf } from "./state";
 import { teachersTextIn } from "./text-visibility";
 
+type ParsedCommand = { readonly verb: CommandVerb; readonly podId: string | undefined };
+
 type Command =
   | { readonly verb: ClassVerb; readonly pods: null }
   | { readonly verb: PodVerb; readonly pods: readonly Pod[] };
@@ -40,9 +42,12 @@ type Command =
  */
 export async function runCommand(lab: Lab, body: unknown): Promise<Result<CommandDone, ApiError>> {
   const startedAt = performance.now();
-  const parsed = parseCommand(lab, body);
+  const parsed = parseCommand(body);
   if (!parsed.ok) return parsed;
-  const { verb, pods } = parsed.value;
+  if (needsStore(lab, parsed.value.verb)) await lab.checkStore();
+  const command = findTargets(lab, parsed.value);
+  if (!command.ok) return command;
+  const { verb, pods } = command.value;
   const refusal = refusalOfCommand(lab, verb);
   if (refusal !== null) return err(refusal);
   const [, answer] = await Promise.all([
@@ -62,13 +67,21 @@ async function showText(lab: Lab, ids: readonly string[]): Promise<void> {
   if (added.length > 0) await lab.log.commit({ type: "text-shown", ids: added });
 }
 
-function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
+/** A script may send hundreds of operations a second, and only their new text is stored. */
+function needsStore(lab: Lab, verb: CommandVerb): boolean {
+  return verb.do !== "op" || teachersTextIn(verb, lab.state()).length > 0;
+}
+
+function parseCommand(body: unknown): Result<ParsedCommand, ApiError> {
   const target = commandTargetSchema.safeParse(body);
   if (!target.success) return refuse(formatProblem(problemOf(target.error)));
   const { pod: podId, ...rest } = target.data;
   const parsed = commandVerbSchema.safeParse(rest);
   if (!parsed.success) return refuse(formatProblem(problemOf(parsed.error)));
-  const verb: CommandVerb = parsed.data;
+  return ok({ verb: parsed.data, podId });
+}
+
+function findTargets(lab: Lab, { verb, podId }: ParsedCommand): Result<Command, ApiError> {
   if (isClassVerb(verb)) return ok({ verb, pods: null });
   const all = lab.pods();
   const chosen = podId === undefined ? all : all.filter(({ id }) => id === podId);

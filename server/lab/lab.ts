@@ -37,6 +37,7 @@ import { createSeating, type Seating } from "./seating";
 import { seatById } from "./seats";
 import { createSharedPages, type SharedPages } from "./shared-pages";
 import { activeLesson, classPod, hasGroups, hasOneCluster, type LabState, podOf } from "./state";
+import { createStoreWatch, type StoreWatch } from "./store-watch";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
 import { type Reader, redactorsOf } from "./text-visibility";
 
@@ -60,6 +61,7 @@ export type Lab = {
   readonly predictions: Predictions;
   /** Resolves to true once the answer is stored, and to false if it is refused. */
   readonly chooseSide: (seatId: SeatId, side: SideAnswer) => Promise<boolean>;
+  readonly checkStore: StoreWatch["check"];
   readonly jointFaults: JointFaults;
   readonly labBots: LabBots;
   readonly rest: Rest;
@@ -100,7 +102,12 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     clock.setPaused(phase === "resting");
     given.bots.send({ do: "rest", lab: code, phase });
   });
-  const options = { ...given, clock, isAwake: rest.isAwake };
+  const storeWatch = createStoreWatch({ store: given.store, timing: clock, onChange });
+  function onError(error: unknown): void {
+    storeWatch.report(error);
+    given.onError(error);
+  }
+  const options = { ...given, clock, isAwake: rest.isAwake, onError };
   const { log, store, control } = options;
   const state = log.state;
   const { code } = state();
@@ -110,7 +117,6 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   const summaries = new Map<PodId, TraceSummary>();
   const allPods = () => [...pods.values()];
   const isAct = ({ id }: Pod) => podOf(state(), id).act !== null;
-  const { onError } = options;
   function currentPod(): Pod | undefined {
     const stored = classPod(state());
     return stored === null ? undefined : pods.get(stored.id);
@@ -139,6 +145,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     onChange,
     onClaim: (seat) => oneCluster.admit(seat),
     wallMs: clock.wall,
+    checkStore: storeWatch.check,
     onError: options.onError,
     pod: (id) => pods.get(id) ?? null,
 
@@ -225,6 +232,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
   function snapshots(): Snapshots {
     const { title, phase, locked, frozen, expiry, expiresAtMs, projector } = state();
     const expiresAt = new Date(expiresAtMs).toISOString();
+    const storeProblem = storeWatch.problem();
     const marked = activeExperiments() && markedExperiments(state());
     const original = {
       code,
@@ -238,6 +246,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       ...whatIfSnapshot(state()),
       ...pages.snapshot(),
       ...(projector && { projector }),
+      ...(storeProblem && { storeProblem }),
       ...predictions.snapshot(),
       ...(marked && {
         ...experiments.snapshot(marked),
@@ -302,6 +311,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       onChange();
       return true;
     },
+    checkStore: storeWatch.check,
     jointFaults,
     labBots,
     rest,
@@ -321,6 +331,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       experiments.close();
       jointFaults.close();
       rest.close();
+      storeWatch.close();
       labBots.close();
       feedback.close();
       recovery.close();

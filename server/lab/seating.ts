@@ -66,6 +66,8 @@ type SeatingOptions = {
   /** Called before a claim is answered, so that a growing cluster can give the seat a site. */
   readonly onClaim: (seat: SeatState) => void;
   readonly wallMs: () => number;
+  /** Rejects if a new seat could not be stored. */
+  readonly checkStore: () => Promise<void>;
   readonly onChange: () => void;
 
   readonly feedbackFor: (seat: SeatState) => PrivateSeatState;
@@ -145,6 +147,7 @@ export function createSeating(options: SeatingOptions): Seating {
     }
     const resumed = await resumeHeld(request);
     if (resumed !== null) return ok(resumed);
+    await options.checkStore();
     freeUnused(unusedMs);
     const find = () => findFreeSeat(state(), { ...request, isBot }, { isHere, hasWritten });
     const first = find();

@@ -11,6 +11,7 @@ import * as shared from "../../lib/cluster/runtime/coordinator-host";
 import type { Cluster } from "../../lib/protocol/cluster";
 import type { CoordinatorToSite, SiteToCoordinator } from "../../lib/protocol/coordination/message";
 import { type FaultState, linkCondition, noFaults } from "../../lib/protocol/faults";
+import { seconds } from "../../lib/protocol/format";
 import type { SiteId } from "../../lib/protocol/ids";
 import { isCutOffFromStore } from "../../lib/protocol/lease-store";
 import type { TraceBody } from "../../lib/protocol/trace";
@@ -64,6 +65,15 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
   function endDrain(): void {
     for (const resolve of afterDrain.splice(0)) resolve();
   }
+  /** Since when the store has refused the coordinator's state. It sends nothing meanwhile. */
+  let stalledAtMs: number | null = null;
+  function endStall(): void {
+    if (stalledAtMs === null) return;
+    const serverDownMs = timing.now() - stalledAtMs;
+    stalledAtMs = null;
+    const text = `The coordinator waited ${seconds(serverDownMs)}, because the lab server could not store its state.`;
+    record({ kind: "note", text, serverDownMs, isStoreDown: true });
+  }
   const paths = createCoordinatorPaths({
     sites: options.sites,
     timing,
@@ -89,8 +99,14 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
     send: paths.down,
     remember: (memory, done) =>
       void options.remember(memory).then(
-        () => done(true),
-        () => done(false),
+        () => {
+          endStall();
+          done(true);
+        },
+        () => {
+          stalledAtMs ??= timing.now();
+          done(false);
+        },
       ),
     fence: (site, incarnation, done) =>
       void options.fence(site, incarnation).then((isStopped) => {

@@ -120,7 +120,7 @@ describe.each(Object.entries(absences))("when %s", (_, absence) => {
         { from: "mumbai", trigger: "lab-server", tookMs: "not-measured" },
       ]);
       expect(commentaryOf(lab.pod()).detail).toBe(
-        `${lostContact}, and Mumbai was replaced before it had reconnected. The outage was not timed, because the lab server was out of contact for part of it.`,
+        `${lostContact}, and Mumbai was replaced before it had reconnected. The outage was not timed, because the lab server was unavailable for part of it.`,
       );
       const pictures = lab.experiments()[0]?.mechanisms;
       expect(pictures?.[0]).toMatchObject({

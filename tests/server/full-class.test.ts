@@ -31,6 +31,7 @@ function seatingOf(log: LabLog, wallMs = () => 0, saved: Record<string, number> 
     pod: () => ({ counts: () => ({ savedBySeat: () => saved }) }) as unknown as Pod,
     openPod: async () => {},
     wallMs,
+    checkStore: async () => {},
     onChange: () => {},
     onClaim: () => {},
     feedbackFor: () => ({ answer: null, lost: [] }),

@@ -108,6 +108,7 @@ export function triggerOf(change: ExplainedChange, history: ClusterHistory): Fai
   const { kind, serverCause, epoch, handover, verdict } = change;
   if (kind === "manual") return "operator";
   if (serverCause) return serverCause === "restart" ? "server-restart" : "lab-server";
+  if (change.waitedForStore) return "storage";
   if (history.electionIn(epoch)) return "election";
   if (handover?.cause === "released") return "release";
   return verdict !== null || handover?.cause === "silent" ? "timeout" : notMeasured;

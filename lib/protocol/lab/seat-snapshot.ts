@@ -55,6 +55,7 @@ const picked = {
 const omitted = {
   lab: {
     students: true,
+    storeProblem: true,
     pagePreviews: true,
     projectedPage: true,
     projector: true,

@@ -199,7 +199,8 @@ export const labSnapshotSchema = z.object({
   /** Without a lesson: the whole class shares one growing cluster, and a large class votes once per `turnMs`. */
   oneCluster: z.optional(z.object({ turnMs: z.optional(z.number()) })),
   projector: z.optional(projectorSchema),
-  /** Only the console receives these. */
+  /** Only the console receives these. `storeProblem` says why the server cannot store anything. */
+  storeProblem: z.optional(z.string()),
   pagePreviews: z.optional(z.array(pagePreviewSchema)),
   /** By pod, how many have given each answer to its `question`. */
   predicted: z.optional(z.record(z.string(), z.array(z.int()))),

@@ -88,6 +88,9 @@ export async function startServer(
       ...disk,
       append: (...args) => write(true).then(() => disk.append(...args)),
       appendTrace: (...args) => write(false).then(() => disk.appendTrace(...args)),
+      async check() {
+        if (time.now() <= refusesUntilMs) throw diskFull;
+      },
     };
     refusesUntilMs = -1;
     const rooms = createRooms();

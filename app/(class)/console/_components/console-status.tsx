@@ -76,6 +76,11 @@ export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) 
       </p>
       {/* Outside the live region, because a reason may count seconds. */}
       {detail && <p className="mt-1 text-base">{detail}</p>}
+      {server === "connected" && lab.storeProblem && (
+        <p role="alert" className="mt-1 w-fit rounded-lg bg-line px-2 py-1 text-base font-strong">
+          {lab.storeProblem}
+        </p>
+      )}
     </div>
   );
 }

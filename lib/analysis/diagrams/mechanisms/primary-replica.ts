@@ -146,6 +146,7 @@ export function heartbeatsOf(change: ExplainedChange): MechanismOf<"heartbeats">
     handover?.cause === undefined ||
     handover.oldBeatsMs.length === 0 ||
     change.serverCause ||
+    change.waitedForStore ||
     change.recovery
   )
     return null;

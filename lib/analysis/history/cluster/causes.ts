@@ -4,6 +4,7 @@ import { componentsOf } from "../../../cluster/faults/sides";
 import type { EventOf } from "../../../cluster/trace/outcomes";
 import type { Recovery } from "../../../protocol/lab/recovery";
 import type { TraceEvent } from "../../../protocol/trace";
+import type { Interval } from "../interval";
 import type { Condition } from "./conditions";
 import {
   areSevered,
@@ -32,6 +33,8 @@ export type ExplainedChange = PrimaryChange & {
   readonly wasInterrupted: boolean;
   /** The old primary was a bot that went with the lab server's `restart`, or had not reconnected after a `blackout`. */
   readonly serverCause: "restart" | "blackout" | null;
+  /** The coordinator could not store the promotion at first, as when the lab server's disk is full. */
+  readonly waitedForStore: boolean;
   /** Set if the coordinator ended an impasse in this way, so that the system itself chose nobody. */
   readonly recovery: Recovery | null;
   /** The detection of its failure. Null if it handed over, or was replaced before any timeout. */
@@ -45,6 +48,7 @@ type Records = {
   readonly blackouts: readonly Blackout[];
   /** When the lab server stopped before each restart. */
   readonly stops: readonly number[];
+  readonly storeOutages: readonly Interval[];
   readonly recoveries: readonly TracedRecovery[];
   readonly conditions: readonly Condition[];
   readonly views: readonly EventOf<"view">[];
@@ -111,6 +115,11 @@ export function explainChanges(
     return {
       ...change,
       serverCause,
+      waitedForStore:
+        handover !== undefined &&
+        records.storeOutages.some(
+          ({ fromMs, toMs }) => fromMs < decidedMs && toMs >= (failure?.atMs ?? deposedMs),
+        ),
       recovery,
       kind: kindOf(change, conditions, isAway),
       cause,

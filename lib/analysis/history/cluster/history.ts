@@ -219,6 +219,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
         wasInterrupted,
         blackouts: reports.blackouts,
         stops: reports.stops,
+        storeOutages: reports.storeOutages,
         recoveries: recoveries(),
       };
       explained ??= explainChanges(succession(), records);

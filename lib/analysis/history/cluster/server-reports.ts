@@ -18,13 +18,16 @@ const maxKept = 2_000;
 export function createServerReports() {
   const readings: AvailabilityPeriod[] = [];
   const serverOutages: Interval[] = [];
+  const storeOutages: Interval[] = [];
   const blackouts: Blackout[] = [];
   const stops: number[] = [];
   let isClass = false;
   return {
     add(note: Note, atMs: number): void {
       if (note.is === "server-outage") {
-        keep(serverOutages, { fromMs: atMs - note.forMs, toMs: atMs }, maxKept);
+        const outage = { fromMs: atMs - note.forMs, toMs: atMs };
+        keep(serverOutages, outage, maxKept);
+        if (note.isStoreDown) keep(storeOutages, outage, maxKept);
         if (note.isRestart) keep(stops, atMs - note.forMs, maxKept);
       }
       if (note.is === "blackout")
@@ -51,5 +54,7 @@ export function createServerReports() {
     stops: stops as readonly number[],
     blackouts: blackouts as readonly Blackout[],
     serverOutages: serverOutages as readonly Interval[],
+    /** Those in which the coordinator was waiting for its store. */
+    storeOutages: storeOutages as readonly Interval[],
   };
 }

@@ -36,7 +36,7 @@ export function summaryOf(experiment: Outcome, nameOf: NameOf): Summary {
     ...explainJointFault(result, nameOf),
     ...detail,
     result.outage?.downMs === notMeasured &&
-      "The outage was not timed, because the lab server was out of contact for part of it.",
+      "The outage was not timed, because the lab server was unavailable for part of it.",
     mayHaveSaved.length > 0 && describeUnseenWrites(mayHaveSaved.map(nameOf), lost, unit),
   ];
   const outside = formatCount(droppedBefore, "concurrent vote");
@@ -95,6 +95,7 @@ function explainFailover({ from, trigger }: Failover, nameOf: NameOf): Sentence 
     operator: `${old} was replaced by hand.`,
     "lab-server": `The lab server lost contact with the class, and ${old} was replaced before it had reconnected.`,
     "server-restart": `${restartText} ${old} was one of them.`,
+    storage: "The promotion had to wait, because the lab server could not write to its disk.",
   };
   return trigger !== notMeasured && reasons[trigger];
 }

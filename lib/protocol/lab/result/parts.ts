@@ -59,7 +59,9 @@ export const failoverSchema = z.object({
   to: siteIdSchema,
   /** From the primary's failure until its successor had taken over. */
   tookMs: measured(z.number()),
-  trigger: measured(z.enum(["election", "timeout", "release", "operator", "lab-server", "server-restart"])),
+  trigger: measured(
+    z.enum(["election", "timeout", "release", "operator", "lab-server", "server-restart", "storage"]),
+  ),
 });
 export type Failover = z.infer<typeof failoverSchema>;
 

@@ -1,0 +1,65 @@
+import { createElement } from "react";
+import { expect, test } from "vitest";
+import { ConsoleStatus } from "@/app/(class)/console/_components/console-status";
+import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
+import { must } from "@/lib/kernel/assert";
+import { cityOf } from "@/lib/protocol/format";
+import { runCommand } from "@/server/lab/commands";
+import { textOf } from "../soak/class/pages";
+import { diskFull } from "../soak/class/server";
+import { inOpenLab, type OpenLab } from "./open-lab";
+
+const cluster = { preset: "postgres-async", students: 3 };
+
+function consoleOf(lab: OpenLab): string {
+  const status = {
+    lab: lab.lab().snapshot(),
+    pod: lab.pod(),
+    server: "connected",
+    latest: undefined,
+  } as const;
+  return textOf(createElement(ConsoleStatus, status));
+}
+
+test("the console names a full disk before any command is refused, and until there is space again", () =>
+  inOpenLab(cluster, async (lab) => {
+    lab.server.inject({ kind: "store outage", forMs: 10_000 });
+    await lab.vote(0);
+    await lab.time.sleep(3_000);
+    expect(consoleOf(lab)).toContain("disk is full");
+    await lab.time.sleep(10_000);
+    expect(consoleOf(lab)).not.toContain("disk is full");
+  }));
+
+test("a command or a seat that a full disk refuses has no effect, then or later", () =>
+  inOpenLab(cluster, async (lab) => {
+    const before = lab.lab().state();
+    lab.server.inject({ kind: "store outage", forMs: 5_000 });
+    await expect(lab.lab().seating.claim({})).rejects.toBe(diskFull);
+    for (const command of [
+      { do: "crash", site: "mumbai" },
+      { do: "isolate", site: "frankfurt" },
+      { do: "lock" },
+      { do: "addBots", count: 1 },
+      { do: "reset" },
+      { do: "op", session: "script", site: "mumbai", op: { f: "put", key: "motto", value: "Never mind" } },
+    ])
+      await expect(runCommand(lab.lab(), command)).rejects.toBe(diskFull);
+    await lab.time.sleep(15_000);
+    expect(lab.lab().state()).toEqual(before);
+    expect(lab.pod().sites.map(({ role }) => role)).toEqual(["primary", "replica", "replica"]);
+    expect(lab.pod().figures).toMatchObject({ writesOk: 0, failovers: 0 });
+  }));
+
+test("a failover that waited for a full disk is not timed, or blamed on the heartbeat timeout", () =>
+  inOpenLab(cluster, async (lab) => {
+    await lab.vote(0);
+    await lab.command({ do: "crash", site: "mumbai" }, 0);
+    lab.server.inject({ kind: "store outage", forMs: 12_000 });
+    await lab.time.sleep(25_000);
+    const experiment = must(lab.experiments()[0], "a result");
+    const { headline, detail } = summaryOf(experiment, cityOf);
+    expect(headline[0]).toBe("Frankfurt took over from Mumbai.");
+    expect(detail).toMatch(/^The promotion had to wait, because the lab server could not write to its disk/);
+    expect(experiment.mechanisms.map(({ kind }) => kind)).not.toContain("heartbeats");
+  }));
