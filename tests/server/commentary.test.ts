@@ -19,7 +19,8 @@ import { runCommand } from "@/server/lab/commands";
 import { parseCase } from "../soak/claims/case";
 import { playInLab, teacherTexts, textOf } from "../soak/claims/lab";
 
-const after = (text: string) => playInLab(parseCase(text), ({ lab }) => lab.snapshot());
+const after = (text: string) =>
+  playInLab(parseCase(text), ({ lab }) => ({ ...lab.snapshot(), experiments: lab.allExperiments() }));
 const podOf = ({ pods }: LabSnapshot) => must(pods[0], "a pod");
 const pageOf = (lab: LabSnapshot, name: string) => teacherTexts(lab).find(({ page }) => page === name)?.text;
 const whyOf = (lab: LabSnapshot) =>
