@@ -1,6 +1,9 @@
 import type { Timing } from "./timing";
 
-/** A direct path is probed after this much silence. In a large pod, that is counted from an unanswered message. */
+/**
+ * A direct path is probed after this much silence. In a large pod, that is counted from the second unanswered message:
+ * an active-active write expects no answer, and a probe after each would triple its messages.
+ */
 const probeAfterMs = 500;
 /** An unused path of a large pod is probed only once a heartbeat is overdue. */
 const idleProbeAfterMs = 5_000;
@@ -32,7 +35,8 @@ export function createPathMonitor(options: {
   const { timing, sendProbe, onQuietChange } = options;
   let lastFrameAt = Number.NEGATIVE_INFINITY;
   let isQuiet = false;
-  /** When the first data since the last received frame was sent. */
+  let hasSent = false;
+  /** When data was sent for the second time since the last received frame. */
   let unansweredAt = Number.POSITIVE_INFINITY;
   /** When `watch` runs next. In the past while a probe is out or the path is quiet. */
   let watchAt = Number.NEGATIVE_INFINITY;
@@ -64,6 +68,12 @@ export function createPathMonitor(options: {
     onQuietChange();
   }
 
+  function noteLife(): void {
+    lastFrameAt = timing.now();
+    hasSent = false;
+    unansweredAt = Number.POSITIVE_INFINITY;
+  }
+
   function silentMs(): number {
     return timing.now() - lastFrameAt;
   }
@@ -77,19 +87,18 @@ export function createPathMonitor(options: {
   return {
     begin() {
       end();
-      lastFrameAt = timing.now();
-      unansweredAt = Number.POSITIVE_INFINITY;
+      noteLife();
       watch();
     },
     recordFrame() {
-      lastFrameAt = timing.now();
-      unansweredAt = Number.POSITIVE_INFINITY;
+      noteLife();
       if (!isQuiet) return;
       setQuiet(false);
       watch();
     },
     recordSend() {
-      unansweredAt = Math.min(unansweredAt, timing.now());
+      if (hasSent) unansweredAt = Math.min(unansweredAt, timing.now());
+      hasSent = true;
       if (unansweredAt + probeAfterMs >= watchAt) return;
       cancel?.();
       watch();

@@ -109,8 +109,23 @@ test("in a large pod an idle path sends only heartbeats, and one in use still fa
   expect(network.direct).toBe(20);
   network.blocksUdp = true;
   a.send("replication", "engine", encode("a write"));
+  a.send("replication", "engine", encode("another"));
   timing.advance(1_100);
-  expect([arrived, a.path().via]).toEqual([["a write"], "relay"]);
+  expect([arrived, a.path().via]).toEqual([["a write", "another"], "relay"]);
+});
+
+test("in a large pod a lone message causes no probe, and a missed heartbeat recovers it", () => {
+  const { timing, network, arrived, a } = openPair(0, true);
+  timing.advance(1_000);
+  network.direct = 0;
+  a.send("replication", "engine", encode("a write"));
+  timing.advance(2_000);
+  expect(network.direct).toBe(1);
+  timing.advance(1_100);
+  network.blocksUdp = true;
+  a.send("replication", "engine", encode("another"));
+  timing.advance(5_500);
+  expect([arrived, a.path().via]).toEqual([["a write", "another"], "relay"]);
 });
 
 test("repeated 0.4 s stalls do not trigger a relay fallback", () => {
