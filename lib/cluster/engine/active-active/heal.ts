@@ -13,6 +13,8 @@ type Heal = {
   readonly isActive: () => boolean;
   /** Stays true just after the last answer, since links come up one by one and gaps have yet to be filled. */
   readonly expectsAnswers: () => boolean;
+  /** When the last author answered. Null while one has yet to. */
+  readonly answeredAt: () => number | null;
   readonly expectAuthor: (author: SiteId) => void;
   readonly forgetAuthor: (author: SiteId) => void;
   /** One batch of an author's answer has arrived, and `remaining` will follow. */
@@ -37,6 +39,7 @@ export function createHeal(site: Site, replica: ReplicaState): Heal {
   return {
     isActive: () => isActive,
     expectsAnswers: () => authors.size > 0 || site.now.mono - progressMono < authorTimeoutMs,
+    answeredAt: () => (authors.size > 0 ? null : progressMono),
     expectAuthor(author) {
       if (authors.size === 0) progressMono = site.now.mono;
       authors.add(author);

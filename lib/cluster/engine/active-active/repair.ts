@@ -8,6 +8,7 @@ import { isQueued } from "../capacity";
 import { createPartners, roundsForAll } from "../partners";
 import { type Site, send, setTimer, whenDurable } from "../site";
 import { authorsShare, createHeal } from "./heal";
+import { collectMs, createHealSchedule } from "./heal-schedule";
 import type { ClockOffsetGuard } from "./offset";
 import { batchesOf, type Outbox, opsOf } from "./outbox";
 import { type ReplicaState, writeKey } from "./state";
@@ -39,8 +40,6 @@ const askEveryMs = 100;
 const answerMs = 500;
 /** Minimum gap between snapshots to one peer. Its next digest requests whatever it still lacks. */
 const copyEveryMs = 2_000;
-/** How long an author waits for more requests. It covers one of the relay's rounds. */
-const collectMs = 50;
 
 /** Also relays other sites' writes, so gossip routes around a cut link. */
 export function createRepair(
@@ -56,8 +55,11 @@ export function createRepair(
   const shares = new Map<SiteId, readonly LoggedOp[] | null>();
   const partners = createPartners(site);
   const heal = createHeal(site, replica);
+  const schedule = createHealSchedule(site, replica);
   let answeredMono = Number.NEGATIVE_INFINITY;
   const isLarge = () => roundsForAll(site) > 1;
+  /** A hidden tab does not wait, because its timers may take a second. */
+  const isPaced = () => isLarge() && !site.hidden;
   const isAnswerOver = () => site.now.mono - answeredMono >= answerMs;
 
   /** True at most once per `everyMs` for each peer. */
@@ -110,22 +112,27 @@ export function createRepair(
   }
 
   function answerAsAuthor(peer: SiteId, seen: Vector): void {
+    schedule.onRequest(peer, seen);
     shares.set(peer, authorsShare(site.identity.site, replica.store.missingFor(seen)));
     flushAfter(collectMs);
   }
 
-  /**
-   * Equal messages that one step sends in a row are compressed once, and uploaded to the relay once. A hidden tab does
-   * not wait, because its timers may take a second.
-   */
+  /** Equal messages that one step sends in a row are compressed once, and uploaded to the relay once. */
   function flushAfter(ms: number): void {
-    if (!isLarge() || site.hidden) flush();
-    else if (authorsToAsk.size + shares.size === 1) setTimer(site, "ship", ms);
+    if (!isPaced()) flush();
+    else if (ms === 0 || authorsToAsk.size + shares.size === 1) setTimer(site, "ship", ms);
   }
 
   function flush(): void {
     for (const author of authorsToAsk) sendDigest(author, "own");
     authorsToAsk.clear();
+    const hasWrites = [...shares.values()].some((share) => share?.length);
+    const waitMs = isPaced() && hasWrites ? schedule.answerAt() - site.now.mono : 0;
+    if (waitMs > 0) setTimer(site, "ship", Math.ceil(waitMs));
+    else sendShares();
+  }
+
+  function sendShares(): void {
     const sorted = [...shares].sort(([, a], [, b]) => (a?.length ?? 0) - (b?.length ?? 0));
     shares.clear();
     const answers = sorted.flatMap(([peer, share]) =>
@@ -175,7 +182,9 @@ export function createRepair(
   }
 
   function fillGaps(): void {
-    const source = heal.isActive() && isAnswerOver() ? heal.takeSource(isWorthAsking) : undefined;
+    if (!heal.isActive() || !isAnswerOver()) return;
+    if (isLarge() && site.now.mono < schedule.askAt(heal.answeredAt())) return;
+    const source = heal.takeSource(isWorthAsking);
     if (source !== undefined) requestAll(source);
   }
 

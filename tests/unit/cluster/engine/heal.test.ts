@@ -15,9 +15,15 @@ function expectVotes(pod: Pod, sites: readonly string[], votes: number): void {
 /** Heals, and returns the writes sent within `forMs`. */
 function heal(pod: Pod, forMs: number) {
   pod.deliver();
+  return writesDuring(pod, () => {
+    pod.heal();
+    pod.advance(forMs);
+  });
+}
+
+function writesDuring(pod: Pod, run: () => void) {
   const before = pod.sent.length;
-  pod.heal();
-  pod.advance(forMs);
+  run();
   return pod.sent
     .slice(before)
     .flatMap(({ from, to, message }) =>
@@ -42,10 +48,30 @@ test.each([6, 16])("[M27] %i sites get each missing write at once, and only from
   pod.advance(2000);
   pod.partition(...sites.slice(0, half).map((site) => [site]));
   for (const site of sites) pod.op(site, vote);
-  const sent = heal(pod, count > 12 ? 70 : 10);
+  const sent = heal(pod, count > 12 ? 150 : 10);
   expectVotes(pod, sites, count);
   expect(sent).toHaveLength(half * (count - 1) + half * half);
   expect(sent.filter(({ from, origin }) => from !== origin)).toEqual([]);
+});
+
+test.each([
+  ["each author's own writes", 20],
+  ["a long backlog from single peers", 33],
+])("[M28] a large pod spreads %s over time", (_, votes) => {
+  const sites = sitesOf(16);
+  const pod = manyWritersPod(sites);
+  pod.advance(1000);
+  pod.partition(sites.slice(8));
+  for (let n = 0; n < votes; n += 1) {
+    for (const site of sites) pod.op(site, vote);
+    pod.deliver();
+  }
+  pod.heal();
+  const slots = Array.from({ length: 16 }, () => writesDuring(pod, () => pod.advance(250)).length);
+  expectVotes(pod, sites, 16 * votes);
+  const missing = 16 * 8 * votes;
+  expect(slots.reduce((sum, count) => sum + count)).toBe(missing);
+  expect(Math.max(...slots)).toBeLessThan(missing / 3);
 });
 
 test("[M27] in a large pod an author sends equal answers in a row", () => {
