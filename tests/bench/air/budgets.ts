@@ -5,18 +5,13 @@ export type Budget = Partial<AirCounts[string]>;
 
 export const classBudgets = {
   steady: { messages: 2_500, bytes: 3, primaryBytes: 0.9 },
-  heal: { messages: 4_500, bytes: 12 },
+  heal: { messages: 4_000, bytes: 9 },
 } satisfies Record<string, Budget>;
 
 const hallSteady: Budget = { messages: 2_500, bytes: 3 };
 
 /** The acts that need more in a hall, with a little room over what they measured. The README gives each cause. */
 const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
-  {
-    messages: 2_600,
-    bytes: 3.5,
-    acts: ["offline-lww", "offline-crdt"],
-  },
   {
     messages: 3_800,
     bytes: 4.5,
@@ -33,6 +28,6 @@ const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
 export function hallBudgetsOf(act: string): Record<keyof typeof classBudgets, Budget> {
   return {
     steady: exceptions.find(({ acts }) => acts.includes(act)) ?? hallSteady,
-    heal: { messages: 6_200, bytes: 24 },
+    heal: { messages: 6_000, bytes: 17 },
   };
 }
