@@ -1,5 +1,6 @@
 import {
   type FaultState,
+  healthyLink,
   isHealthyLink,
   isHealthySite,
   type LinkCondition,
@@ -60,9 +61,12 @@ export function directions({
 export function withLinks(faults: FaultState, changed: readonly Direction[], change: LinkChange): FaultState {
   const links = faults.links.slice();
   const defined = Object.fromEntries(Object.entries(change).filter(([, value]) => value !== undefined));
+  // A partition cuts hundreds of healthy links, and a cluster's history keeps thousands of faults.
+  const fromHealthy = { ...healthyLink, ...defined };
   for (const [from, to] of changed) {
     if (from === to) continue;
-    const condition = { ...linkCondition(faults, from, to), ...defined };
+    const before = linkCondition(faults, from, to);
+    const condition = before === healthyLink ? fromHealthy : { ...before, ...defined };
     const index = links.findIndex((link) => link.from === from && link.to === to);
     const isListed = index !== -1;
     if (!isHealthyLink(condition)) links[isListed ? index : links.length] = { from, to, condition };

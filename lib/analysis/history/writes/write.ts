@@ -3,6 +3,7 @@ import { covers } from "../../../cluster/clock/vector";
 import { authorOf } from "../../../cluster/merge/write";
 import type { Arrival, Completion, EventOf } from "../../../cluster/trace/outcomes";
 import type { Json } from "../../../kernel/json";
+import { SmallMap, SmallSet } from "../../../kernel/small-collections";
 import { votesKey } from "../../../protocol/lab/holding";
 import type { Position } from "../../../protocol/position";
 import type { Vector } from "../../../protocol/vector";
@@ -51,15 +52,15 @@ export type Write = {
   /** Its act ended before its site returned and could replicate it. */
   isStranded: boolean;
   /** In quorum mode, each version that it replaced at any replica, with the earliest time. */
-  readonly replacedAtMs: Map<string, number>;
+  readonly replacedAtMs: SmallMap<string, number>;
   /** When another write first displaced it at any site, or null. */
   beatenMs: number | null;
   /** The versions to which it lost at any site. */
-  readonly lostTo: Set<string>;
+  readonly lostTo: SmallSet<string>;
   /** Per site, the write shown in its place, currently or when the disk was lost. */
-  readonly beatenAt: Map<string, string>;
+  readonly beatenAt: SmallMap<string, string>;
   /** Sites that have it on a disk that was not lost since. */
-  readonly holders: Set<string>;
+  readonly holders: SmallSet<string>;
   /** Sites that discarded it or lost their disk. */
   formerHolders: readonly string[];
   /** True once a site has discarded it, unless it was reapplied or the primary holds it. */
@@ -105,11 +106,11 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     over: null,
     createsKey: false,
     isStranded: false,
-    replacedAtMs: new Map(),
+    replacedAtMs: new SmallMap(),
     beatenMs: null,
-    lostTo: new Set(),
-    beatenAt: new Map(),
-    holders: new Set(),
+    lostTo: new SmallSet(),
+    beatenAt: new SmallMap(),
+    holders: new SmallSet(),
     formerHolders: [],
     discarded: false,
     absent: false,

@@ -1,6 +1,7 @@
 /** Which writes one site has. Its own trace may be late or have gaps, so a later write vouches for earlier ones. */
 
 import { addToGroup } from "../../../kernel/lists";
+import { SmallSet } from "../../../kernel/small-collections";
 import type { Position } from "../../../protocol/position";
 import { byLwwOrder } from "../../history/writes/lww-order";
 import type { Write } from "../../history/writes/write";
@@ -17,7 +18,7 @@ export function withReportedHolders(write: Write, logs: ReadonlyMap<string, Repo
   const holders = [...logs].flatMap(([site, { end }]) =>
     end.lsn >= place.lsn && !formerHolders.includes(site) ? site : [],
   );
-  return holders.length === 0 ? write : { ...write, holders: new Set(holders) };
+  return holders.length === 0 ? write : { ...write, holders: new SmallSet(holders) };
 }
 
 /** The writes of one sequence reach a site in order, or replace one another. */

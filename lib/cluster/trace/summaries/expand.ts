@@ -16,8 +16,15 @@ const maxReportedWrites = 40_000;
 /** Reports kept per operation. */
 const maxVariants = 8;
 
+type ReportedWrite = ReturnType<typeof reportedWriteOf>;
+
+/** What every site's event for a write has in common. The rest of an event would double its size. */
+function reportedWriteOf({ op, key, position, shadow, stream, read, f, arg, wallMs, lww, epoch }: Arrival) {
+  return { op, key, position, shadow, stream, read, f, arg, wallMs, lww, epoch };
+}
+
 export function createReportedWrites(limit = maxReportedWrites): ReportedWrites {
-  const reports = createRecent<string, readonly { checksum: number; write: Arrival }[]>(limit);
+  const reports = createRecent<string, readonly { checksum: number; write: ReportedWrite }[]>(limit);
   const find = (op: string, checksum: number) =>
     reports.get(op)?.find((report) => report.checksum === checksum)?.write;
   /** The write's own id is shared by all sites, whereas each entry's copy would stay in memory. */
@@ -28,7 +35,7 @@ export function createReportedWrites(limit = maxReportedWrites): ReportedWrites 
       if (!isArrival(event)) return;
       const checksum = checksumOf(event);
       const others = reports.get(event.op)?.filter((report) => report.checksum !== checksum) ?? [];
-      const write = find(event.op, checksum) ?? event;
+      const write = find(event.op, checksum) ?? reportedWriteOf(event);
       reports.set(event.op, [{ checksum, write }, ...others].slice(0, maxVariants));
     },
     expand({ site, e, vc, errMs, hlc, writes }) {
