@@ -87,6 +87,8 @@ export function fullRunParts(seed: number): Suites {
       bundled("soak-class-open", "tests/soak/class.ts", "--no-lesson", range(200)),
       script("soak-server", "tests/soak/server.ts", `--seed=${seed}`),
     ],
+    // It takes too long to share a part with the other soaks.
+    lecture: [bundled("soak-lecture", "tests/soak/lecture.ts", `--seed=${seed}`)],
     wifi: [bundled("wifi-budget", "tests/bench/cli.ts", "hall:air")],
     servers: [...suites.start, ...suites.integration, build, timed],
     "stories-1": [build, stories(1)],

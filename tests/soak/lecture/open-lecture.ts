@@ -3,7 +3,6 @@ import { runInNewContext } from "node:vm";
 import { assert, must } from "../../../lib/kernel/assert";
 import { jsonBytes } from "../../../lib/kernel/json";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
-import type { LabStore } from "../../../server/store/lab-store";
 import {
   command,
   connect,
@@ -24,7 +23,9 @@ const bots = 20;
 
 /** It must listen before virtual time runs, since that never yields to the event loop. */
 export function startLectureServer(): Promise<TestServer> {
-  return startServer({ config: { openCreate: true }, store: withoutTraceText(createMemoryStore()) });
+  // A real store keeps the lab's log and trace on disk, and nothing here reads them back.
+  const store = { ...createMemoryStore(), append: async () => {}, appendTrace: async () => {} };
+  return startServer({ config: { openCreate: true }, store });
 }
 
 /** Opens a lab with one Yjs cluster of voting bots, a console and a projector. */
@@ -68,19 +69,6 @@ export async function openLecture(server: TestServer, time: Time) {
         experiments: teacher.picture?.experimentList?.at(-1)?.id ?? 0,
       };
     },
-  };
-}
-
-/** A real store keeps the trace on disk. */
-function withoutTraceText(store: LabStore): LabStore {
-  return {
-    ...store,
-    appendTrace: (lab, pod, chunks) =>
-      store.appendTrace(
-        lab,
-        pod,
-        chunks.map((chunk) => ({ ...chunk, lines: "" })),
-      ),
   };
 }
 
