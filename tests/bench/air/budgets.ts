@@ -12,16 +12,6 @@ const hallSteady: Budget = { messages: 2_500, bytes: 3 };
 
 /** The acts that need more in a hall, with a little room over what they measured. The README gives each cause. */
 const exceptions: readonly (Budget & { readonly acts: readonly string[] })[] = [
-  {
-    messages: 3_800,
-    bytes: 4.5,
-    acts: ["one-is-enough", "they-meet", "the-smaller-side", "stand-ins", "choose-quorums"],
-  },
-  {
-    messages: 4_000,
-    bytes: 4.2,
-    acts: ["stripe-2019", "booking-with-consensus"],
-  },
   { messages: 4_400, bytes: 9.2, acts: ["one-cart-two-halves", "your-merge-runs"] },
 ];
 

@@ -1,5 +1,5 @@
 import { sceneOf } from "@/app/(class)/lab/_components/scene";
-import { neighbourPollOf, pollEveryMs } from "@/app/(class)/lab/_components/tasks/task-parts";
+import { createPageReads } from "@/app/(class)/lab/_components/tasks/page-reads";
 import { isTooEarly } from "@/app/(class)/lab/_components/tasks/too-early";
 import { every, type Timing } from "@/lib/cluster/net/timing";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
@@ -24,30 +24,17 @@ type TaskPageOptions = {
 export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskPageOptions) {
   const turnsByPod = new Map<string | null, Turns>();
   let taps = 0;
-  let readAtMs = 0;
-  let neighbourAtMs = 0;
+  const reads = createPageReads(timing, run);
 
   function taskView(): RunningSeat | null {
     const shown = view();
     return shown !== null && sceneOf(shown, new Set()) === "task" ? shown : null;
   }
 
-  function poll(): void {
+  function render(): void {
     const shown = taskView();
-    if (shown?.act == null) return;
-    const { task } = shown.act;
-    const everyMs = pollEveryMs(shown, task);
-    if (everyMs === null) return;
-    readAtMs = timing.now() + everyMs;
-    void run({ f: "get", key: task.key });
-  }
-
-  function pollNeighbour(): void {
-    const shown = taskView();
-    const read = shown?.act && neighbourPollOf(shown, shown.act.task);
-    if (!read) return;
-    neighbourAtMs = timing.now() + read.everyMs;
-    void run({ f: "get", key: read.key });
+    if (shown?.act == null) reads.stop();
+    else reads.update(shown, shown.act.task);
   }
 
   function takeTurn(phase: number): boolean {
@@ -61,8 +48,7 @@ export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskP
     });
   }
 
-  if (isWatched) every(timing, 500, () => timing.now() >= readAtMs && poll());
-  if (isWatched) every(timing, 500, () => timing.now() >= neighbourAtMs && pollNeighbour());
+  if (isWatched) every(timing, 500, render);
   return (task: ActTask, draw: () => number, find: string | null): void => {
     taps += 1;
     const { act, podSnapshot, ops = [] } = view() ?? {};
@@ -77,6 +63,6 @@ export function createTaskPage({ seatName, isWatched, timing, view, run }: TaskP
     });
     if (op === null || act == null || !isTaskOpen(act)) return;
     if (!isWatched) void run(op);
-    else if (op.f !== "get" && takeTurn(task.do === "vote" ? draw() : 0)) void run(op).then(poll);
+    else if (op.f !== "get" && takeTurn(task.do === "vote" ? draw() : 0)) void run(op).then(render);
   };
 }

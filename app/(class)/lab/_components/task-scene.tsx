@@ -28,8 +28,9 @@ import { SitePanel } from "./site-panel/site-panel";
 import { type CitySituation, displayedSituation, seatPartitionOf, sideNoteOf, toneOf } from "./situation";
 import { SituationHeadline } from "./situation-headline";
 import { TaskControl } from "./tasks/task-control";
-import { taskParts, useNeighbourReads, useTaskValue } from "./tasks/task-parts";
+import { taskParts } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
+import { useTaskValue } from "./tasks/use-task-value";
 import { useTurns } from "./tasks/use-turns";
 
 /**
@@ -59,7 +60,6 @@ export function TaskScene({
   const cut = seatPartitionOf(situation);
   const cutSince = useSince(cut !== null);
   const shown = useTaskValue(seat, view, task);
-  useNeighbourReads(seat, view, task);
   useVibrateOnPromotion(situation.is === "primary");
   const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const { perform, waitSec } = useTurns(seat, view);

@@ -2,6 +2,7 @@ import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Operation } from "@/lib/protocol/operation";
 import { siblingValuesOf } from "@/lib/protocol/siblings";
 import type { OpLine, RunningSeat } from "@/lib/tab/view-model";
+import { savedPageOf } from "@/lib/teaching/lesson/task-actions";
 
 /** A line of the shared page and its author, if known. */
 export type Line = {
@@ -79,6 +80,17 @@ function savedLinesOf(view: RunningSeat, key: string, untilMs = Infinity): reado
       ? (lineWrittenBy(op) ?? [])
       : [],
   );
+}
+
+/** A student's own page under quorums: their last read if it began after every saved write, or else what they saved. */
+export function quorumPageOf(view: RunningSeat, key: string): Json {
+  const read = lastReadOf(view, key);
+  if (
+    read?.outcome != null &&
+    savedLinesOf(view, key, read.startedAt).length === savedLinesOf(view, key).length
+  )
+    return read.outcome.value;
+  return savedPageOf(key, view.ops);
 }
 
 /** The student's lines that their last read lacked, although it began after they were acknowledged. */

@@ -146,7 +146,7 @@ export function PageSheet({
         )}
       >
         <h2 className="font-[650] tracking-[-0.02em]">
-          {isWhole ? formatCount(presentCount, "line") : "Lines you have read"}
+          {isWhole ? formatCount(presentCount, "line") : "Lines you read or wrote"}
           {lost > 0 && (
             <span className="font-normal">
               , {lost} lost{comparesRules && " under last-write-wins"}

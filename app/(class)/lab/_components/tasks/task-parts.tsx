@@ -1,29 +1,21 @@
-import { type ReactNode, useEffect, useState } from "react";
+import type { ReactNode } from "react";
 import { longHeadlineChars } from "@/app/_shared/phone/frame";
 import { spellCount } from "@/app/_shared/results/result-text";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import type { KeyState } from "@/lib/cluster/engine/types";
 import type { Json } from "@/lib/kernel/json";
-import { randomStream } from "@/lib/kernel/random";
 import { votersOf } from "@/lib/protocol/deciders";
 import { listOf } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import { isBackground } from "@/lib/protocol/seat-name";
 import { isSiteRunning } from "@/lib/protocol/view";
-import type { RunningSeat, Seat } from "@/lib/tab/view-model";
-import { neighbourKeyOf } from "@/lib/teaching/lesson/task-actions";
+import type { RunningSeat } from "@/lib/tab/view-model";
 import { bookableSeats, tasks } from "@/lib/teaching/lesson/tasks";
 import { bookedBy } from "./bookings";
-import {
-  createArrivalOrder,
-  lastReadOf,
-  linesOf,
-  linesOfOthers,
-  linesUnderBothRules,
-  withOwnLinesLast,
-} from "./lines";
+import { linesOf, linesOfOthers, linesUnderBothRules, withOwnLinesLast } from "./lines";
+import type { TaskValue } from "./use-task-value";
 
 /** Loaded lazily, because only the `write` task shows them. */
 const PageSheet = lazyComponent(async () => (await import("./page-sheets")).PageSheet);
@@ -157,69 +149,4 @@ function LocalKeys({
       ))}
     </div>
   );
-}
-
-/** The value is polled, as a web application would do. */
-const pollIntervalMs = 5_000;
-/** Scripted writes follow one another within seconds, and a class that only watches sends nothing else. */
-const watchIntervalMs = 2_000;
-/** Only its writer changes a quorum page. This poll keeps it in the operation log, for `savedPageOf`. */
-const ownPageIntervalMs = 45_000;
-
-type TaskValue = { readonly value: Json; readonly inOrder: ReturnType<typeof createArrivalOrder> };
-
-/** How often the page reads the task's key, if at all. Results count these reads, so a local replica gets them too. */
-export function pollEveryMs(view: RunningSeat, { do: taskKind, key, isQuorumPage }: ActTask): number | null {
-  if (isQuorumPage) return ownPageIntervalMs;
-  if (taskKind === "none" && key !== "" && view.part === "customer") return watchIntervalMs;
-  if (taskKind === "write" && view.podSnapshot?.view.cluster.mode === "active-passive") return pollIntervalMs;
-  return (taskKind === "write" || taskKind === "cart") && readsRemotely(view) ? pollIntervalMs : null;
-}
-
-/** Often enough to catch a line that is still on its way to this replica. */
-const neighbourIntervalMs = 1_000;
-
-/** The page's repeated read of a neighbour's lines. To spare the Wi-Fi, a client in a hall polls only one page often. */
-export function neighbourPollOf({ part, seatName, podSnapshot, snapshot }: RunningSeat, task: ActTask) {
-  const key = neighbourKeyOf(task, seatName, podSnapshot?.view.members ?? []);
-  const isHallClient = part !== "site" && snapshot?.lesson?.act?.turnMs !== undefined;
-  if (key === null || (isHallClient && !task.isQuorumPage)) return null;
-  // Phones open the task together. At equal intervals they would all sample the same few moments.
-  const staggerMs = randomStream(0, seatName).below(2_000) - 1_000;
-  return { key, everyMs: part === "site" ? neighbourIntervalMs : pollIntervalMs + staggerMs };
-}
-
-export function useNeighbourReads(seat: Seat, view: RunningSeat, task: ActTask): void {
-  const { key, everyMs } = neighbourPollOf(view, task) ?? {};
-  useEffect(() => {
-    if (key === undefined) return;
-    const timer = setInterval(() => void seat.run({ f: "get", key }), everyMs);
-    return () => clearInterval(timer);
-  }, [seat, key, everyMs]);
-}
-
-/** The task key's value as this city sees it: from the local replica or the last remote read. Null until known. */
-export function useTaskValue(seat: Seat, view: RunningSeat, task: ActTask): TaskValue {
-  const { key } = task;
-  const everyMs = pollEveryMs(view, task);
-  const lastWriteOutcome = view.ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome;
-  const [inOrder] = useState(createArrivalOrder);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the page also reads immediately after each write.
-  useEffect(() => {
-    if (everyMs === null) return;
-    const poll = () => void seat.run({ f: "get", key });
-    poll();
-    const timer = setInterval(poll, everyMs);
-    return () => clearInterval(timer);
-  }, [seat, key, everyMs, lastWriteOutcome]);
-  const local = view.part === "site" ? view.engine.keys[key] : undefined;
-  const read = everyMs !== null && readsRemotely(view) ? lastReadOf(view, key)?.outcome : undefined;
-  return { value: (read ?? local)?.value ?? null, inOrder };
-}
-
-/** True for a client-only seat, and when reads go to the primary or a quorum. */
-function readsRemotely({ part, podSnapshot }: RunningSeat): boolean {
-  if (part !== "site" || podSnapshot === null) return part === "customer";
-  const { mode, readFrom } = podSnapshot.view.cluster;
-  return mode === "quorum" || (mode !== "active-active" && readFrom !== "local");
 }
