@@ -83,7 +83,7 @@ test("a class leaves a lesson for two experiments, predicts one, and finishes th
   await waitForMesh(everybody);
   await button(teacher, "Split the class in two").click();
   for (const phone of everybody) {
-    await expect(headline(phone.page)).toContainText("cut off");
+    await expect(headline(phone.page)).toContainText("cannot reach");
     await vote(phone);
   }
   await button(teacher, "Heal everything").click();
