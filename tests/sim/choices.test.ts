@@ -81,7 +81,7 @@ test("an unruly class picks, chooses again, discusses and answers checks while t
   };
   const checked = lessonSchema.parse({
     ...lesson,
-    acts: withMinutes(acts.map((act) => ({ ...act, check, ...(act === chooseArchitecture && { predict }) }))),
+    acts: lesson.acts.map((act) => ({ ...act, check, ...(act.id === chooseArchitecture.id && { predict }) })),
   });
   const story: string[] = [];
   const onStory = (line: string) => story.push(line);
