@@ -11,7 +11,7 @@ import { firstSeed } from "./support/seeds.ts";
 const integration = [
   "tests/contract/{lab-store,progress-format,released-merge,released-seats,released-server}.test.ts",
   "tests/server/{capacity,deploy,fewer-sites,hall-seating,lesson,long-trace,peers,storage,subscribers,trace}.test.ts",
-  "tests/server/{backup,bots-restart,full-disk,sqlite-drivers}.test.ts",
+  "tests/server/{backup,blackout,bots-restart,full-disk,rest,sqlite-drivers}.test.ts",
   "tests/unit/tab/{changed-clock,class}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */
@@ -33,11 +33,10 @@ const mocked = [
 const classes = [
   "tests/contract/released-classes.test.ts",
   "tests/golden/learn.test.ts",
-  "tests/server/{act-result,agreement,certain-receipts,claims,cli,comparison,lecture-path,offline-outage}.test.ts",
-  "tests/server/{one-cluster,operators,outage-clock,polls,recap,receipts,rest,restart,seats,server-lost}.test.ts",
-  "tests/server/{absent-students,map-paths,second-fault,storyboard,unruly-class,voting-apart,write-task}.test.ts",
+  "tests/server/{act-result,agreement,certain-receipts,cli,comparison,lecture-path,offline-outage}.test.ts",
+  "tests/server/{one-cluster,operators,outage-clock,polls,recap,receipts,restart,seats,server-lost}.test.ts",
+  "tests/server/{absent-students,map-paths,second-fault,storyboard,write-task}.test.ts",
   "tests/server/{aisle,half-the-room,joint-faults,new-disks,prediction-marks,predictions,unusual-outcome,what-if*}.test.ts",
-  "tests/unit/simulator/playback/downtime.test.ts",
 ];
 /** Too slow for the gate: these play every act, exercise or design. */
 const lessons = [
@@ -52,6 +51,12 @@ const systems = [
   "tests/sim/{long-partition,measured,mechanisms,messages,outages,routing-and-failback,settings}.test.ts",
   "tests/sim/{standbys,switches,why-pictures}.test.ts",
   "tests/unit/corpus.test.ts",
+];
+/** Too slow for the gate, at half a minute or more each: these check screens and results against a ledger. */
+const ledgers = [
+  "tests/server/{claims,full-room-merge,merge-ledger,unruly-class,voting-apart}.test.ts",
+  "tests/sim/{downtime,holdings,incidents,joint-faults,lost-write-count,unruly-open-lab}.test.ts",
+  "tests/unit/simulator/playback/downtime.test.ts",
 ];
 
 const loader = `--import=${new URL("./loader/register.js", import.meta.url)}`;
@@ -107,18 +112,21 @@ export default defineConfig({
       inNode("architecture", { include: ["tests/architecture/**/*.test.ts"] }),
       inNode("unit", {
         include: ["tests/{unit,golden}/**/*.test.ts"],
-        exclude: [...realTime, ...mocked, ...classes, ...lessons, ...systems],
+        exclude: [...realTime, ...mocked, ...classes, ...lessons, ...systems, ...ledgers],
       }),
-      inNode("server", { include: realTime, exclude: [...integration, ...mocked, ...timed, ...classes] }),
+      inNode("server", {
+        include: realTime,
+        exclude: [...integration, ...mocked, ...timed, ...classes, ...ledgers],
+      }),
       inNode("classes", { include: classes }),
       inNode("sim", {
         include: ["tests/{property,sim}/**/*.test.ts"],
-        exclude: [...mocked, ...lessons, ...systems],
+        exclude: [...mocked, ...lessons, ...systems, ...ledgers],
         ...longRunning,
       }),
       { extends: true, test: { name: "mocked", include: mocked, execArgv: shortRunFlags } },
       inNode("lessons", { include: lessons, ...longRunning }),
-      inNode("systems", { include: systems, ...longRunning }),
+      inNode("systems", { include: [...systems, ...ledgers], ...longRunning }),
       inNode("integration", { include: integration }),
       // Vitest refuses to run projects with different numbers of workers in one group.
       inNode("timed", { include: timed, fileParallelism: false, sequence: { groupOrder: 1 } }),

@@ -35,7 +35,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [core, lessons, systems, soaks, lecture, wifi, servers, stories-1, stories-2, acts, layout, windows]
+        part:
+          [core, lessons, systems, soaks, lecture, wifi, servers, stories-1, stories-2, acts, layout, windows]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container:

@@ -51,10 +51,7 @@ test("a reader breaks a cluster on a phone, and the board, result and conclusion
   await expect(page.getByRole("link", { name: /^Finished:/ })).toHaveText(/Asynchronous replication/);
 });
 
-test("a choice can be retried, and is explained only once an option has passed", { tag: "@gate" }, async ({
-  page,
-  server,
-}) => {
+test("a choice can be retried, and is explained only once an option has passed", async ({ page, server }) => {
   await page.goto(`${server.origin}/learn/lecture-4#choose-for-a-shop`);
   await button(page, "Consensus with Raft").click();
   await skipTo(page, "Cut off Mumbai", "Heal the network", "Show the result");

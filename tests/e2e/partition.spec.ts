@@ -4,9 +4,10 @@ import { command, createLab } from "./lab-server";
 import { expectLwwText, expectText, mergedEditor, textOf } from "./shared-page";
 import { openClass, openDetails, openSeparateClass, run, siteOf, state, until, waitForMesh } from "./tabs";
 
-test("a partition of 3|2 with writes on both sides: LWW loses increments, the CRDT keeps them", {
-  tag: "@gate",
-}, async ({ browser, server }) => {
+test("a partition of 3|2 with writes on both sides: LWW loses increments, the CRDT keeps them", async ({
+  browser,
+  server,
+}) => {
   const lab = await createLab(server, { preset: "yjs", sites: 5 });
   const tabs = await openSeparateClass(browser, server, lab, 5);
   await waitForMesh(tabs);
