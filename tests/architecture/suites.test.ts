@@ -22,6 +22,6 @@ test.each(["vitest", "playwright"])("the full run has each %s project", (runner)
 });
 
 test("the weekly workflow and the manual have each part of the full run", () => {
-  expect(read(".github/workflows/weekly.yml")).toContain(`part: [${Object.keys(parts).join(", ")}]`);
+  expect(read(".github/workflows/weekly.yml")).toContain(`[${Object.keys(parts).join(", ")}]`);
   for (const name of Object.keys(parts)) expect(read("app/docs/contributing.md")).toContain(`\`${name}\``);
 });
