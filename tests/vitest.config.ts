@@ -12,7 +12,7 @@ const integration = [
   "tests/contract/{lab-store,progress-format,released-merge,released-seats,released-server}.test.ts",
   "tests/server/{capacity,deploy,fewer-sites,hall-seating,lesson,long-trace,peers,storage,subscribers,trace}.test.ts",
   "tests/server/{backup,blackout,bots-restart,full-disk,rest,sqlite-drivers}.test.ts",
-  "tests/unit/tab/{changed-clock,class}.test.ts",
+  "tests/unit/tab/{changed-clock,class,failing-storage}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */
 const realTime = ["tests/{server,contract,unit/tab}/**/*.test.ts", "tests/unit/cluster/net/page.test.ts"];
