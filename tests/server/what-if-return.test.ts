@@ -26,10 +26,12 @@ async function playSplit(lab: OpenLab): Promise<void> {
 function screensOf(lab: OpenLab) {
   const snapshot = snapshotOf(lab);
   const nameOf = namesOfClass(snapshot);
-  const projector = textOf(createElement(ScreenView, { lab: snapshot, server: "connected", origin: null }));
+  const projector = textOf(
+    createElement(ScreenView, { lab: snapshot, server: "connected", origin: "http://lab.test" }),
+  );
   return {
     // The footer ends with the state of the act's pod, for as long as it has one.
-    projector: projector.replace(/(The partition has healed|Join with \w+)$/, ""),
+    projector: projector.replace(/(The partition has healed|Join lab.test with \w+)$/, ""),
     phones: lab.views().map((view) => ({
       scenes: [[], view.lost.map(({ op }) => op)].map((seen) => sceneOf(view, new Set(seen))),
       lost: view.lost.map(({ op, why }) => [op, why]),
