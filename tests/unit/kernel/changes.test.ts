@@ -29,6 +29,17 @@ test("a delta contains only changed members, or the whole value if keys were rem
   expect(changesBetween(before, { sites: [] })).toEqual([{ sites: [] }]);
 });
 
+test("members of an array that change in the same way are listed once", () => {
+  const sitesOf = (...statuses: string[]) => statuses.map((status, index) => ({ index, status }));
+  const [before, after] = [
+    sitesOf("dead", "dead", "alive", "dead"),
+    sitesOf("alive", "dead", "dead", "alive"),
+  ];
+  const changes = changesBetween(before, after);
+  expect(changes).toEqual({ "0,3": { status: ["alive"] }, 2: { status: ["dead"] } });
+  expect(withChanges(before, changes)).toEqual(after);
+});
+
 test("deltas that do not match the value are ignored", () => {
   const value = { a: 1, b: [2] };
   for (const wrong of ["x", null, { c: [1] }, { b: { 7: [1] } }, { a: { within: [1] } }])
