@@ -32,8 +32,8 @@ export const newSession: SessionToken = { position: null, sinceWriteMs: null };
 
 /** The tokens of the sessions that one client, seat or edge drives. */
 export type SessionTokens = {
-  /** The token to send with an operation on `key`. */
-  readonly of: (session: string, key?: string) => SessionToken;
+  /** The token to send with an operation. */
+  readonly of: (session: string, op?: Operation) => SessionToken;
   /** Updates the session's token from an operation's outcome. */
   readonly learn: (session: string, op: Operation, outcome: Outcome) => void;
 };
@@ -68,15 +68,16 @@ const maxSessions = 1000;
 export function createSessionTokens(nowMs: () => number): SessionTokens {
   const sessions = new Map<string, SessionState>();
   return {
-    of(session, key) {
+    of(session, op) {
       const memory = sessions.get(session);
       if (memory === undefined) return newSession;
       const { position, wroteMs, past } = memory;
-      const context = key === undefined ? undefined : memory.contexts.get(key);
+      // A context names every site, and only a write needs it.
+      const context = op === undefined || op.f === "get" ? undefined : memory.contexts.get(op.key);
       const sinceWriteMs = wroteMs === null ? null : Math.max(0, nowMs() - wroteMs);
       const token: SessionToken = { position, sinceWriteMs };
       if (context !== undefined) token.context = context;
-      if (past !== null) token.past = { ...past, stamps: past.stamps.get(key ?? "") ?? unstamped };
+      if (past !== null) token.past = { ...past, stamps: past.stamps.get(op?.key ?? "") ?? unstamped };
       return token;
     },
     learn(session, op, outcome) {

@@ -189,7 +189,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
   async function run({ opId, session, op, token }: BotRequest): Promise<Outcome | null> {
     const site = process.running();
     if (site === null) return null;
-    const sessionToken = token ?? tokens.of(session, op.key);
+    const sessionToken = token ?? tokens.of(session, op);
     const request = {
       opId: opId as OpId,
       session: session as SessionId,

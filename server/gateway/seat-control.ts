@@ -154,7 +154,8 @@ function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard)
       const home = clientHomeOf(lab.state(), seat, pod);
       const outcome = await pod.edge.run({ opId, session, op: allowed.value }, home);
       votes.learn(op, outcome);
-      answer(outcome);
+      // The edge keeps the session's token, and these parts of it can name every site.
+      answer(outcome.status === "ok" ? { ...outcome, context: undefined, mark: undefined } : outcome);
     }
   });
 }

@@ -141,7 +141,7 @@ async function runOp(pod: Pod, verb: VerbOf<"op">, context?: "held"): Promise<Ve
   if (site === "route")
     return ok({ unreached: [], outcome: await pod.edge.run({ opId, session, op }, home ?? null) });
   const { sessions } = pod.edge;
-  const token = { ...sessions.of(session, op.key), ...(context && { context }) };
+  const token = { ...sessions.of(session, op), ...(context && { context }) };
   const command = { do: "op", session, opId, op, token } as const;
   const reply = await operate(pod, site, command, clientTimeoutMs);
   if (reply.kind === "outcome" && reply.outcome !== null) sessions.learn(session, op, reply.outcome);

@@ -122,7 +122,7 @@ export function createLoopPod(
       let answer: Outcome | null = null;
       requestCount += 1;
       const opId = `op:${requestCount}` as OpId;
-      const token = { ...tokens.of(session, op.key), ...(context && { context }) };
+      const token = { ...tokens.of(session, op), ...(context && { context }) };
       hostAt(site).ask({ opId, session, op, token, deadlineMs: 5000 }, (outcome) => {
         answer = outcome;
         tokens.learn(session, op, outcome);

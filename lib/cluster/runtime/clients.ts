@@ -110,7 +110,7 @@ export function createClients(options: ClientsOptions): Clients {
   function send(entry: PendingOperation, site: SiteId): void {
     entry.site = site;
     const { opId, session, op, context } = entry.operation;
-    const seen = tokens.of(session, op.key);
+    const seen = tokens.of(session, op);
     const token = context === undefined ? seen : { ...seen, context };
     options.carry(site, { opId, session, op, token });
   }

@@ -91,7 +91,7 @@ export function createSeatOperations(options: {
         return answer ?? unserved("unknown", "TIMEOUT", "The lab server did not respond.");
       }
       options.beforeLocalRun();
-      const token = { ...tokens.of(session, op.key), ...(context && { context }) };
+      const token = { ...tokens.of(session, op), ...(context && { context }) };
       const answer = await runAtSite({
         opId,
         session,

@@ -18,7 +18,7 @@ type Pod = ReturnType<typeof manyPod>;
 function roamer(pod: Pod) {
   const tokens = createSessionTokens(pod.nowMs);
   return {
-    begin: (site: string, op: Operation) => pod.op(site, op, tokens.of("ann", op.key)),
+    begin: (site: string, op: Operation) => pod.op(site, op, tokens.of("ann", op)),
     end(op: Operation, id: string) {
       const outcome = pod.outcomes.get(id);
       if (outcome !== undefined) tokens.learn("ann", op, outcome);
