@@ -4,6 +4,7 @@ import { err, ok, type Result } from "../../kernel/result";
 import type { Cluster } from "../../protocol/cluster";
 import type { SiteId } from "../../protocol/ids";
 import type { RoomSide } from "../../protocol/lab/room";
+import { limits } from "../../protocol/limits";
 import { followsAisle, takeAcrossAisle } from "./aisle";
 import { withOption } from "./choice";
 import { type GlobePoint, nearest, spreadOut } from "./distance";
@@ -46,7 +47,8 @@ export function formationOf(
     cascade,
     choice,
     view,
-  }: Pick<Act, "cluster" | "cities" | "cascade" | "choice" | "view">,
+    task,
+  }: Pick<Act, "cluster" | "cities" | "cascade" | "choice" | "view"> & Partial<Pick<Act, "task">>,
   joined: readonly PresentCity[],
   maxSites = joined.length,
 ): Result<Formation, string> {
@@ -61,9 +63,10 @@ export function formationOf(
   );
   const whole = resolveCluster(resolveSizes(patch, here.length));
   if (!whole.ok) return err(whole.error.expected);
+  const wanted = cities ?? (task?.do === "cart" ? cartSites : limits.sitesPerPod);
   const count = clusterSize(
     whole.value,
-    Math.min(cities ?? here.length, here.length, maxSites, maxSitesFor(patch, whole.value)),
+    Math.min(wanted, here.length, maxSites, maxSitesFor(patch, whole.value)),
     cities,
   );
   const chosen = chooseSites(here, Math.max(atLeast, count), whole.value, view);
@@ -88,6 +91,9 @@ export function formationOf(
   });
   return ok({ cluster: cluster.value, sites, customers });
 }
+
+/** Each change to a cart goes to every site, and forty would need three times the Wi-Fi of other acts. */
+const cartSites = 8;
 
 /** A primary, the upstream replica and one replica below it. */
 const minCascadeSites = 3;

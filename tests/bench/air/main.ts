@@ -13,7 +13,7 @@ import { tasks } from "../../../lib/teaching/lesson/tasks";
 import { startServer } from "../../server/harness";
 import { installBrowserGlobals } from "../hall/browser-globals";
 import { hallSize } from "../hall/lesson";
-import { classBudgets, hallBudgetsOf } from "./budgets";
+import { classBudgets, hallBudgets } from "./budgets";
 import { type Classroom, openClassroom } from "./classroom";
 import { installMemoryNetwork } from "./memory-network";
 import {
@@ -81,7 +81,7 @@ async function measureAct(room: Classroom, act: Act, students: number, heals: bo
   const stopTapping = room.startTapping();
   await time.sleep(warmUpMs);
   const title = `${students} students, ${act.id}`;
-  const budgets = students === hallSize ? hallBudgetsOf(act.id) : classBudgets;
+  const budgets = students === hallSize ? hallBudgets : classBudgets;
   // Every student has a turn, or the number of writes would be a matter of chance.
   const spanMs = Math.max(minSpanMs, room.snapshot().lesson?.act?.turnMs ?? 0);
   const steady = await listen(Math.ceil(spanMs / keepaliveMs) * keepaliveMs);

@@ -135,3 +135,16 @@ test("reports how many cities an act needs when too few are present", () => {
     error: "This act needs 3 sites, and 2 are here. Add bots, or wait for somebody to join.",
   });
 });
+
+test.each([
+  [undefined, 8],
+  [30, 30],
+])("a cart act with `cities` %s has %i sites in a full room, and the rest are clients", (wanted, sites) => {
+  const act = {
+    cluster: { preset: "yjs" },
+    cities: wanted,
+    task: { do: "cart", ask: "", by: "site" },
+  } as const;
+  const formation = formationOf(act, classOf(40));
+  expect(formation).toMatchObject({ value: { sites: { length: sites }, customers: { length: 40 - sites } } });
+});
