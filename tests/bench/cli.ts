@@ -18,7 +18,6 @@ import { benchMesh } from "./mesh";
 import { benchPage } from "./page";
 import { benchReplicate } from "./replicate";
 import { benchReport } from "./report";
-import { benchReview } from "./review";
 import { benchScreen } from "./screen";
 import { benchCutClass, benchSchool, benchServer } from "./server";
 import { benchServers } from "./servers";
@@ -28,6 +27,7 @@ import { benchSolo } from "./solo";
 import { benchStored } from "./stored";
 import { benchVerdict } from "./verdict";
 import { benchVisitor } from "./visitor";
+import { benchWaits } from "./waits/waits";
 import { benchHeal, benchWifi } from "./wifi";
 
 type Bench = {
@@ -71,7 +71,7 @@ const benches: Readonly<Record<string, Bench>> = {
   class: { run: benchClass, needsBuild: true },
   solo: { run: benchSolo },
   verdict: { run: benchVerdict },
-  review: { run: benchReview },
+  waits: { run: benchWaits, needsBuild: true },
   screen: { run: benchScreen },
   "hall:air": { run: benchAir },
   ...Object.fromEntries(
