@@ -41,6 +41,7 @@ export function CityMark({
       tabIndex={0}
       aria-label={city.description}
       aria-pressed={isChosen}
+      data-city={city.id}
       className="group cursor-pointer outline-none"
       onClick={(event) => onChoose(tappedSpot(event, spot, neighbours).id)}
       onKeyDown={(event) => {

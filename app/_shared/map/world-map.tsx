@@ -21,6 +21,7 @@ import {
   sidePaletteOf,
 } from "./side";
 import type { MapCity, MapHeartbeat, MapLink, MapMargins, MapSide } from "./types";
+import { useCityFocus } from "./use-city-focus";
 import { useHealAnimation } from "./use-heal-animation";
 
 const Land = lazy(async () => ({ default: (await untilLoaded(() => import("./land"))).Land }));
@@ -97,6 +98,7 @@ function Drawing(props: MapProps & Size) {
       : "text-text";
   const { cut = null, onCut = () => undefined } = props;
   const line = useCutLine({ layout, width, height, cut, onCut });
+  const focus = useCityFocus();
   const canDrawPartition = props.onCut !== undefined;
   return (
     <>
@@ -107,6 +109,7 @@ function Drawing(props: MapProps & Size) {
         aria-label="Map"
         aria-hidden={props.onChoose === undefined}
         className={`absolute inset-0 size-full select-none ${layout.parts.length > 0 ? "bg-rift" : ""} ${canDrawPartition ? "touch-none" : ""}`}
+        {...focus}
         {...(canDrawPartition ? line.drawing : {})}
       >
         <defs>
