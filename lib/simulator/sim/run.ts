@@ -32,6 +32,8 @@ export type Run = {
 };
 
 export type RunOptions = SimOptions & {
+  /** Begins the run in place of `startPlan`. */
+  readonly start?: typeof startPlan;
   /** Ends the run in place of `settle`. */
   readonly finish?: typeof settle;
 };
@@ -47,7 +49,7 @@ export function simulate(
 ): FinishedSimulation {
   const world = createWorld(plan, options);
   setup(world);
-  startPlan(plan, world);
+  (options.start ?? startPlan)(plan, world);
   world.schedule.runUntil(plan.durationMs);
   const isSettled = (options.finish ?? settle)(plan, world);
   world.clients.giveUp();

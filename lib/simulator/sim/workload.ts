@@ -14,11 +14,13 @@ type Kind = keyof Traffic["mix"];
 
 /** Schedules a plan's timeline and traffic, and the reports from which its downtime is measured. */
 export function startPlan(plan: Plan, world: World): void {
-  for (const { atMs, ...verb } of plan.timeline) {
-    world.schedule.after(atMs, () => world.perform(verb as Verb));
-  }
+  startTimeline(plan, world);
   startTraffic(plan, world.schedule, world.clients);
   reportAvailability(world, plan.sites, () => world.schedule.nowMs() + pollEveryMs > plan.durationMs);
+}
+
+export function startTimeline({ timeline }: Plan, world: World): void {
+  for (const { atMs, ...verb } of timeline) world.schedule.after(atMs, () => world.perform(verb as Verb));
 }
 
 /** Open-loop workload: each traffic entry issues an operation every `everyMs` without waiting for replies. */

@@ -14,6 +14,7 @@ import type { Script } from "../../simulator/playback/scripts";
 import { planOf } from "../../simulator/scenario/plan";
 import { type Machines, productionMachines } from "../../simulator/sim/pod";
 import { simulate } from "../../simulator/sim/run";
+import { startTimeline } from "../../simulator/sim/workload";
 import type { World } from "../../simulator/sim/world";
 import {
   type ClientTurn,
@@ -161,7 +162,9 @@ function play(
     const sent = message as SiteMessage;
     if (sent.type === "ops") for (const op of sent.ops) replicated.set(op.opId, op);
   };
-  const { world, isSettled } = simulate(plan.value, { detail: "outline", inspect, machines }, (started) =>
+  // A test does not measure downtime, whose polling would take a third of its time.
+  const options = { detail: "outline", inspect, machines, start: startTimeline } as const;
+  const { world, isSettled } = simulate(plan.value, options, (started) =>
     scheduleClients(started, workload, testCase, recorded),
   );
   const up = world.hosts.filter((host) => host.isUp());
