@@ -36,7 +36,7 @@ describe.each(releases)("data stored by release %s", (release) => {
     const trace = releasedFile(release, "trace.jsonl").toString("utf8");
     const opened = openFile(trace);
     const last =
-      opened.ok && opened.value.is === "recording" ? opened.value.run.replay.snapshots.at(-1) : undefined;
+      opened.ok && opened.value.is === "recording" ? opened.value.run.frames().at(-1)?.snapshot : undefined;
     expect(last?.sites.map(({ holding }) => holding?.value)).toContainEqual(expect.anything());
     for (const file of [trace, releasedFile(release, "report.json").toString("utf8")])
       expect(readHistories(file)).toMatchObject({ ok: true, value: { subjects: [{ history: null }] } });

@@ -111,7 +111,10 @@ test("without a lesson, writes made offline are counted although the page was re
     headers: { authorization: `Bearer ${lab.key}` },
   });
   const opened = openFile(await trace.text());
-  const snapshots = opened.ok && opened.value.is === "recording" ? opened.value.run.replay.snapshots : [];
+  const snapshots =
+    opened.ok && opened.value.is === "recording"
+      ? opened.value.run.frames().map(({ snapshot }) => snapshot)
+      : [];
   expect(snapshots.flatMap(({ sides }) => sides)).toContainEqual(
     expect.objectContaining({ cities: [city], canWrite: true }),
   );

@@ -1,6 +1,9 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect } from "@playwright/test";
+import { exporters } from "../../lib/simulator/formats/export/formats";
+import type { Script } from "../../lib/simulator/playback/scripts";
+import { createSoloRun } from "../../lib/simulator/playback/solo";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
 import { gotoHydrated } from "./tabs";
@@ -100,4 +103,21 @@ test("CRLF, UTF-16, gzipped and truncated files open, and unreadable ones show a
     .getByLabel("Open a file")
     .setInputFiles({ name: "lesson.yaml.gz", mimeType: "application/gzip", buffer: gzipSync(lesson) });
   await expect(page.getByLabel("Name of the lesson")).toHaveValue("Packed");
+});
+
+test("a jump to the end of a long recording waits for that moment, and shows its figures", async ({
+  server,
+  page,
+}) => {
+  const traffic = { session: "pune.1", site: "route", everyMs: 500, mix: { increment: 1 }, keys: ["votes"] };
+  const scenario = { name: "Long", seed: 1, durationMs: 1, sites: ["mumbai", "pune"], traffic: [traffic] };
+  const run = createSoloRun(scenario as Script, 300_250);
+  const buffer = Buffer.from(exporters.trace(run.recording()));
+  await gotoHydrated(page, `${server.origin}/replay`);
+  await page
+    .getByLabel("Choose a file")
+    .setInputFiles({ name: "long.jsonl", mimeType: "text/plain", buffer });
+  await page.getByLabel("Playback position").press("End");
+  await expect(page.getByText(`Writes: ${run.result().writes.saved} acknowledged`)).toBeVisible();
+  await expect(page.locator("[data-board] [data-site]")).toHaveCount(2);
 });

@@ -24,6 +24,11 @@ import { playInLab, type Room, writeAt } from "../soak/claims/lab";
 import { isFullRun, seedRange } from "../support/seeds";
 import { inOpenLab } from "./open-lab";
 
+const snapshotsOf = (recording: Parameters<typeof createRecordedRun>[0]) =>
+  createRecordedRun(recording)
+    .frames()
+    .map(({ snapshot }) => snapshot);
+
 /** Every phone writes at its own site, even while it is offline. Then everything is repaired. */
 function figuresAfter(text: string, afterwards: readonly object[]) {
   let stopWriting = () => {};
@@ -179,7 +184,7 @@ test.each([
         const { live, replay, report, recording } = await read({ lab: lab.lab(), store: lab.server.store });
         expect(replay).toEqual(live);
         expect(report.metrics).toMatchObject(live);
-        const { snapshots } = createRecordedRun(recording).replay;
+        const snapshots = snapshotsOf(recording);
         expect(snapshots.at(-1)?.sites.map(({ holding }) => holding)).toEqual(
           lab.pod().sites.map(({ holding }) => holding),
         );
@@ -220,8 +225,8 @@ test.each([
     for (const each of [events, older]) {
       const recording = readRecording([header, ...each]);
       assert(recording.ok, "the trace is valid");
-      const { replay, checked } = createRecordedRun(recording.value);
-      expect(replay.snapshots.map(shown).at(-1)).toEqual(shown(lab.pod()));
+      const { checked } = createRecordedRun(recording.value);
+      expect(snapshotsOf(recording.value).map(shown).at(-1)).toEqual(shown(lab.pod()));
       expect(checked().config).toEqual(lab.pod().view.cluster);
     }
   }),
@@ -234,7 +239,7 @@ test("a replay ignores a change of settings that was cancelled", () =>
     expect(await runCommand(lab.lab(), change)).toMatchObject({ ok: false });
     await lab.time.sleep(10_000);
     const { recording } = await read({ lab: lab.lab(), store: lab.server.store });
-    const replayed = createRecordedRun(recording).replay.snapshots.at(-1);
+    const replayed = snapshotsOf(recording).at(-1);
     expect([lab.pod().preset, replayed?.preset]).toEqual(["postgres-async", "postgres-async"]);
   }));
 
@@ -246,7 +251,8 @@ test("[H12] a replay gives the server's sleep no clock and no availability", () 
     await time.sleep(8_000);
     await vote(1);
     const { recording } = await read({ lab: lab(), store: server.store });
-    const { snapshots, result, endMs } = createRecordedRun(recording).replay;
+    const { result, endMs } = createRecordedRun(recording).replay;
+    const snapshots = snapshotsOf(recording);
     const running = snapshots.flatMap(({ outage }) => (outage?.firstOkMs === null ? outage : []));
     expect(new Set(running.map(({ wasInterrupted }) => wasInterrupted))).toEqual(new Set([true]));
     const blankMs = (endMs * result.served.filter(Number.isNaN).length) / result.served.length;

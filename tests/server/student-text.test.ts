@@ -5,6 +5,7 @@ import { must } from "@/lib/kernel/assert";
 import type { Json } from "@/lib/kernel/json";
 import { cityTextId, textId } from "@/lib/protocol/lab/redaction";
 import type { Operation } from "@/lib/protocol/operation";
+import { lossMarkersOf } from "@/lib/simulator/playback/loss-markers";
 import { openFile } from "@/lib/simulator/playback/replay";
 import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { reportTokenOf } from "@/server/lab/class/report";
@@ -103,9 +104,9 @@ function changedLines(original: string, masked: string): string[] {
 function findingsIn(trace: string) {
   const opened = openFile(trace);
   if (!opened.ok || opened.value.is !== "recording") throw new Error(JSON.stringify(opened));
-  const { replay, checked } = opened.value.run;
+  const { replay, frames, checked } = opened.value.run;
   const checks = checked().checks.map(({ check, verdict, witness }) => ({ check, verdict, witness }));
-  return { checks, result: replay.result, losses: replay.lossMarkers.length };
+  return { checks, result: replay.result, losses: lossMarkersOf(frames()).length };
 }
 
 function everyWrite(n: number): readonly Operation[] {

@@ -1,4 +1,5 @@
 import type { Result } from "@/lib/kernel/result";
+import type { RecordedFrame } from "@/lib/simulator/playback/recorded-run";
 import type { Script } from "@/lib/simulator/playback/scripts";
 import type { RunQueries } from "../player/solo-client";
 import { createWorkerClient } from "../worker/client";
@@ -8,6 +9,8 @@ import type { ReplayQuery, ShownFile } from "./replay-worker";
 export type OpenFile = {
   readonly shown: ShownFile;
   readonly run: RunQueries & {
+    /** The next batch of frames, starting at this index. */
+    readonly frames: (from: number) => Promise<readonly RecordedFrame[]>;
     /** Converts the recording to a scenario that can be rerun on other systems. */
     readonly toScenario: () => Promise<Script>;
   };
@@ -36,6 +39,7 @@ export async function openReplay(
     return opened;
   }
   const run: OpenFile["run"] = {
+    frames: (from) => request({ of: "frames", from }),
     stops: () => request({ of: "stops" }),
     checked: () => request({ of: "checked" }),
     toScenario: () => request({ of: "scenario" }),

@@ -1,5 +1,6 @@
 "use client";
 import { type ReactNode, useMemo, useState } from "react";
+import { lossMarkersOf } from "@/lib/simulator/playback/loss-markers";
 import type { Replay } from "@/lib/simulator/playback/recorded-run";
 import { resample } from "@/lib/simulator/playback/resample";
 import type { Script } from "@/lib/simulator/playback/scripts";
@@ -16,8 +17,11 @@ import { WhatIfButton } from "../player/what-if/what-if-button";
 import { Why } from "../player/why";
 import { lossWordsOf } from "../site/situation-text";
 import { AuthoredText } from "../ui/lesson-language";
+import { MessagePage } from "../ui/message-page";
+import { ProgressBar } from "../ui/progress-bar";
 import { useWide } from "../ui/use-size";
 import type { OpenFile } from "./open-replay";
+import { useFrames } from "./use-frames";
 import { TruncationNote } from "./verdicts";
 
 const phonePadding = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
@@ -42,11 +46,9 @@ export function Recording({
   /** Called when the user opens the recorded scenario on another system. */
   readonly onPlay: (script: Script) => void;
 }) {
-  const { endMs, snapshots, result, actions, lossMarkers } = replay;
-  const frames = useMemo(
-    () => snapshots.map((snapshot) => ({ atMs: snapshot.nowMs, snapshot })),
-    [snapshots],
-  );
+  const { endMs, cities, result, actions } = replay;
+  const frames = useFrames(run, endMs);
+  const lossMarkers = useMemo(() => lossMarkersOf(frames), [frames]);
   const playhead = usePlayhead(frames, { untilMs: endMs });
   const { atMs } = playhead;
   const [whatIfScript, setWhatIfScript] = useState<Script | null>(null);
@@ -54,18 +56,20 @@ export function Recording({
   const isWide = useWide();
   const snapshot = playhead.frame?.snapshot;
   const facts = useMemo(() => mapModelOf([], snapshot ?? null), [snapshot]);
-  const names = useMemo(
-    () => new Map(snapshots.at(-1)?.sites.map(({ id, city }) => [id as string, city])),
-    [snapshots],
+  const nameOf = useMemo(
+    () => (site: string) => cities.find(({ id }) => id === site)?.city ?? site,
+    [cities],
   );
-  const nameOf = useMemo(() => (id: string) => names.get(id) ?? id, [names]);
   // The simulated runs start at the first operation, so the measured strip must start there too.
   const measured = useMemo(
     () =>
       whatIfScript && { ...result, served: resample(result.served, 1 - whatIfScript.durationMs / endMs, 1) },
     [whatIfScript, result, endMs],
   );
-  if (snapshot === undefined) return null;
+  const loadedMs = frames.at(-1)?.atMs ?? 0;
+  if (snapshot === undefined) return <LoadingRecording title={title} />;
+  // The viewer has jumped ahead of the frames.
+  const isAhead = atMs > loadedMs;
 
   function openDiagram(whenMs: number): void {
     playhead.do({ do: "pause" });
@@ -100,7 +104,7 @@ export function Recording({
         </h1>
         {others}
         <p className="min-w-36 flex-1 text-muted tabular-nums">
-          Writes: {writesOk} acknowledged, {`${atLeast}${lostWrites} ${fate}`}
+          {!isAhead && `Writes: ${writesOk} acknowledged, ${atLeast}${lostWrites} ${fate}`}
         </p>
         <TruncationNote line={truncatedLine} />
         <div className="ml-auto flex flex-wrap gap-2.5">
@@ -118,14 +122,29 @@ export function Recording({
         </div>
       </header>
       {takeaway !== undefined && <Takeaway term={takeaway.term} text={takeaway.text} />}
-      <MapAndBoard pod={snapshot}>
-        <div className="absolute inset-0">
-          <WorldMap {...facts} margins={isWide ? marginsBelowOutageCard : phonePadding} mark={0.68} />
+      {isAhead ? (
+        <div role="status" className="m-auto w-64 py-12 text-muted">
+          Loading this moment…
+          <ProgressBar label="Loaded" value={loadedMs} max={atMs} />
         </div>
-        <OutageCard isCompact pod={snapshot} atMs={atMs} />
-      </MapAndBoard>
+      ) : (
+        <MapAndBoard pod={snapshot}>
+          <div className="absolute inset-0">
+            <WorldMap {...facts} margins={isWide ? marginsBelowOutageCard : phonePadding} mark={0.68} />
+          </div>
+          <OutageCard isCompact pod={snapshot} atMs={atMs} />
+        </MapAndBoard>
+      )}
       <TimeBar client={playhead} state={state} nameOf={nameOf} onWhy={openDiagram} />
     </main>
+  );
+}
+
+export function LoadingRecording({ title }: { readonly title: string }) {
+  return (
+    <MessagePage title={title}>
+      <p role="status">Loading the recording…</p>
+    </MessagePage>
   );
 }
 

@@ -9,7 +9,7 @@ import { lazyComponent } from "../ui/lazy-component";
 import { useLessonTextAttributes } from "../ui/lesson-language";
 import { MessagePage } from "../ui/message-page";
 import { type OpenFile, openReplay } from "./open-replay";
-import { Recording } from "./recording";
+import { LoadingRecording, Recording } from "./recording";
 import { Verdicts } from "./verdicts";
 
 const SoloPage = lazyComponent(
@@ -78,13 +78,7 @@ export function Recordings({
       />
     );
   }
-  if (opened === null) {
-    return (
-      <MessagePage title={title}>
-        <p role="status">Loading the recording…</p>
-      </MessagePage>
-    );
-  }
+  if (opened === null) return <LoadingRecording title={title} />;
   if (!opened.ok) {
     return (
       <MessagePage

@@ -11,6 +11,9 @@ import { readFileText } from "../ui/file-text";
 /** A class of forty produces about 50 MB an hour. A tab cannot hold much more than this limit. */
 const maxFileBytes = 150_000_000;
 
+/** Other questions wait for at most one batch. */
+const framesPerBatch = 20;
+
 /** The part of a parsed file that is sent to the page. The full recording stays in the Worker. */
 export type ShownFile =
   | Exclude<OpenedFile, { is: "recording" }>
@@ -18,6 +21,7 @@ export type ShownFile =
 export type ReplayQuery =
   | { readonly of: "file"; readonly file: Blob }
   | { readonly of: "stops" | "checked" | "scenario" }
+  | { readonly of: "frames"; readonly from: number }
   | { readonly of: "slice"; readonly slice: SpaceTimeQuery }
   | { readonly of: "save"; readonly format: FormatName };
 
@@ -41,6 +45,8 @@ async function open(file: Blob): Promise<Result<ShownFile, string>> {
 
 function runQuery(question: Exclude<ReplayQuery, { of: "file" }>, recorded: RecordedRun): unknown {
   switch (question.of) {
+    case "frames":
+      return recorded.frames(question.from, question.from + framesPerBatch);
     case "stops":
       return recorded.stops();
     case "checked":

@@ -3,9 +3,10 @@ import { must, unreachable } from "../../kernel/assert";
 import type { ExperimentRecord } from "../../protocol/lab/experiment";
 import type { PodMetrics } from "../../protocol/lab/snapshot";
 import type { Verb } from "../../protocol/verb";
+import type { LossMarker } from "./loss-markers";
 import { frameAt, movePlayhead, type Playhead, type PlayheadCommand } from "./playhead";
 import type { Script, TimedAction } from "./scripts";
-import { createSoloRun, type LossMarker, longestRunMs, type Moment, type SoloRun } from "./solo";
+import { createSoloRun, longestRunMs, type Moment, type SoloRun } from "./solo";
 import { writtenKeyOf } from "./workload";
 
 /** The commands that control a solo run and its playback. `return` reopens an archived run. */

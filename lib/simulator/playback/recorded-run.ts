@@ -15,20 +15,21 @@ import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import { checkNames, type Report } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { RecordedPod } from "../formats/histories/read-histories";
+import type { Frame } from "./playhead";
 import type { Script, TimedAction } from "./scripts";
-import type { LossMarker } from "./solo";
 import { stripMs } from "./time";
 import { availabilityOf, rowFiguresOf, type WhatIfRow } from "./what-if";
 
-/** Snapshots of a recorded pod at regular intervals. */
+/** What a page needs of a whole recording, apart from its frames. */
 export type Replay = {
   readonly name: string;
   readonly endMs: number;
-  readonly snapshots: readonly PodSnapshot[];
+  readonly cities: readonly City[];
   readonly actions: readonly TimedAction[];
-  readonly lossMarkers: readonly LossMarker[];
   readonly result: Omit<WhatIfRow, "preset">;
 };
+
+export type RecordedFrame = Frame & { readonly snapshot: PodSnapshot };
 
 /** The data needed to present a run's consistency checks. */
 export type CheckedRun = Pick<Report, "checks" | "config" | "ops">;
@@ -37,6 +38,8 @@ export type CheckedRun = Pick<Report, "checks" | "config" | "ops">;
 export type RecordedRun = {
   readonly recording: RecordedPod;
   readonly replay: Replay;
+  /** Frames at regular intervals, from index `from` to before `to`. Each is built when it is first asked for. */
+  readonly frames: (from?: number, to?: number) => readonly RecordedFrame[];
   readonly stops: () => Stops;
   readonly spaceTime: () => SpaceTime;
   readonly checked: () => CheckedRun;
@@ -45,24 +48,21 @@ export type RecordedRun = {
 };
 
 /** Bounds memory regardless of the recording's length. */
-const maxSnapshots = 1200;
+const maxFrames = 1200;
 
-/** Plays a recording once and stores its snapshots. */
 export function createRecordedRun(recording: RecordedPod): RecordedRun {
   const { header } = recording;
   const events = trimFinalDisconnects(inCausalOrder(recording.events));
   const places = header.sites.map(cityNamed);
   const endMs = Math.max(1, findLastMs(events));
-  const everyMs = Math.ceil(endMs / maxSnapshots / stripMs) * stripMs;
-  const pod = createPodPlayback(header.pod as PodId, places, header.config, events);
-  const snapshots: PodSnapshot[] = [];
-  const lossMarkers: LossMarker[] = [];
-  for (let atMs = 0; atMs < endMs + everyMs; atMs += everyMs) {
-    const snapshot = pod.advanceTo(atMs);
-    const lost = snapshot.figures.lostWrites - (snapshots.at(-1)?.figures.lostWrites ?? 0);
-    if (lost > 0) lossMarkers.push({ atMs, lost });
-    snapshots.push(snapshot);
-  }
+  const everyMs = Math.ceil(endMs / maxFrames / stripMs) * stripMs;
+  const frameCount = Math.ceil(endMs / everyMs) + 1;
+  const openPlayback = () => createPodPlayback(header.pod as PodId, places, header.config, events);
+  // A frame costs time for every write before it, so the whole run's figures come from a playback with only one.
+  const pod = openPlayback();
+  pod.advanceTo(endMs);
+  const framed = once(openPlayback);
+  const frames: RecordedFrame[] = [];
   const actions = listFaults(pod.history);
   const spaceTime = once(() => {
     const diagram = createSpaceTime(places, pod.history);
@@ -74,10 +74,16 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
     replay: {
       name: header.lab ?? "A recorded run",
       endMs,
-      snapshots,
-      lossMarkers,
+      cities: places,
       actions,
       result: { ...availabilityOf(pod.watch, endMs), ...rowFiguresOf(pod.watch, events, endMs) },
+    },
+    frames(from = 0, to = frameCount) {
+      while (frames.length < Math.min(to, frameCount)) {
+        const atMs = frames.length * everyMs;
+        frames.push({ atMs, snapshot: framed().advanceTo(atMs) });
+      }
+      return frames.slice(from, to);
     },
     spaceTime,
     stops: once(() => stopsOf(pod.watch, endMs, spaceTime())),

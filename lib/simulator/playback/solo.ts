@@ -16,6 +16,7 @@ import { runPlan } from "../sim/run";
 import { startPlan } from "../sim/workload";
 import { createWorld, type World } from "../sim/world";
 import { createLatestExperiment } from "./latest-experiment";
+import { type LossMarker, lossMarkersOf } from "./loss-markers";
 import { frameAt } from "./playhead";
 import { recordFlights } from "./record-flights";
 import { createRejectionCounter, type Rejections } from "./rejections";
@@ -36,9 +37,6 @@ export type Moment = {
   /** By site, for those that are running. Empty in a run that draws no board. */
   readonly details: Readonly<Record<string, SiteDetails>>;
 };
-
-/** A number of lost writes, and when the loss was first detected. */
-export type LossMarker = { readonly atMs: number; readonly lost: number };
 
 /** An interactive simulation that records the user's actions as a scenario. */
 export type SoloRun = {
@@ -128,7 +126,6 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, fli
   const rejections = createRejectionCounter();
   const moments: Moment[] = [];
   const frames: Moment[] = [];
-  const lossMarkers: LossMarker[] = [];
   const diagram = createSpaceTime(plan.sites, watch.history);
   const latestExperiment = createLatestExperiment(watch);
   let read = 0;
@@ -152,20 +149,12 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, fli
     return frame;
   }
 
-  function captureMoment(): void {
-    const moment = captureFrame();
-    const lost = moment.snapshot.figures.lostWrites;
-    const before = lossMarkers.reduce((sum, marker) => sum + marker.lost, 0);
-    if (lost > before) lossMarkers.push({ atMs: moment.atMs, lost: lost - before });
-    moments.push(moment);
-  }
-
   function advance(toMs: number): void {
     // Round as the scheduler does, so that a snapshot due at exactly this time is taken.
     const untilMs = Math.min(Math.round(toMs * 1000) / 1000, longestRunMs);
     for (let nextMs = moments.length * snapshotEveryMs; nextMs <= untilMs; nextMs += snapshotEveryMs) {
       world.schedule.runUntil(Math.max(nextMs, world.schedule.nowMs()));
-      captureMoment();
+      moments.push(captureFrame());
     }
     world.schedule.runUntil(Math.max(untilMs, world.schedule.nowMs()));
   }
@@ -200,7 +189,7 @@ export function createSoloRun(scenario: Script, atMs = 0, boardKey?: string, fli
       catchUp();
       return watch.downtime().served(servedSteps, world.schedule.nowMs());
     },
-    lossMarkers: () => lossMarkers,
+    lossMarkers: () => lossMarkersOf(moments),
     experiment: (untilMs) => latestExperiment(untilMs, moments.at(-1)?.atMs ?? 0),
     events: world.trace.events,
     spaceTime,

@@ -22,8 +22,9 @@ export function previewAct(
   const played = playAct(lesson, index, options);
   if (!played.ok) return played;
   const { header, events, report } = played.value;
-  const { replay } = createRecordedRun({ header: { ...header, config: report.config }, events });
-  const { snapshots, result } = replay;
+  const { replay, frames } = createRecordedRun({ header: { ...header, config: report.config }, events });
+  const { result } = replay;
+  const snapshots = frames().map(({ snapshot }) => snapshot);
   const worst = snapshots.reduce(
     (best, snapshot, i) => (severityOf(snapshot) > severityOf(snapshots[best]) ? i : best),
     0,

@@ -95,7 +95,7 @@ async function timeRecords({ room: { server, lab }, browser, time }: Class): Pro
     await page.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
     await sees(page, /Watch the replay/);
   });
-  await time("the full report", () => readLab(server, lab, "/report"));
+  await time("the full report of forty-sites", () => readLab(server, lab, "/report?pod=pod-2"));
   await time("the replay of failover", async () => {
     await page.getByRole("link", { name: "Watch the replay" }).click();
     await sees(page, /Writes: \d+ acknowledged/);

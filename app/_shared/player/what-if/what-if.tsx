@@ -6,6 +6,7 @@ import { withKeyPerClient } from "@/lib/simulator/playback/workload";
 import { FindSystem, type SystemFilter } from "../../presets/find-system";
 import { whoWrites } from "../../presets/grouping";
 import { cx } from "../../ui/cx";
+import { ProgressBar } from "../../ui/progress-bar";
 import { useEscape } from "../../ui/use-escape";
 import { labelFaultSpans } from "../fault-spans";
 import { type Measured, useWhatIfRows } from "./use-what-if-rows";
@@ -98,9 +99,10 @@ export function WhatIf({
       />
       {isDone && error === null && !hasOthers && <p className="p-3 text-muted">No other system matches.</p>}
       {!isDone && (
-        <p role="status" className="p-3 text-muted">
-          Simulating the other systems…
-        </p>
+        <div className="max-w-80 p-3 text-muted">
+          <p role="status">Simulating the other systems…</p>
+          <ProgressBar label="Simulated" value={rows.length} max={variants.length} />
+        </div>
       )}
       {isDone && own !== undefined && (
         <RepeatedRuns

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { SiteId } from "@/lib/protocol/ids";
 import { exporters } from "@/lib/simulator/formats/export/formats";
+import { lossMarkersOf } from "@/lib/simulator/playback/loss-markers";
 import { openFile } from "@/lib/simulator/playback/replay";
 import { type Script, underPreset } from "@/lib/simulator/playback/scripts";
 import { createSoloRun, soloReport } from "@/lib/simulator/playback/solo";
@@ -36,7 +37,9 @@ test("a replay shows the same primary, dead sites and lost writes as the live ru
   const run = createSoloRun(scenario, 15_000);
   const found = openOrThrow(exporters.trace(run.recording()));
   if (found.is !== "recording") throw new Error(found.is);
-  const { snapshots, result, actions, lossMarkers } = found.run.replay;
+  const { result, actions } = found.run.replay;
+  const frames = [...found.run.frames(0, 7), ...found.run.frames(7)];
+  const snapshots = frames.map(({ snapshot }) => snapshot);
   for (const atMs of [2000, 6000, 14_000]) {
     const live = run.moments().findLast((moment) => moment.atMs <= atMs)?.snapshot;
     const recorded = snapshots.find(({ nowMs }) => nowMs === atMs);
@@ -50,7 +53,7 @@ test("a replay shows the same primary, dead sites and lost writes as the live ru
   expect(result.served[8]).toBe(1);
   expect(result.served).toContain(0);
   expect(actions).toMatchObject([{ do: "crash", site: "frankfurt" }]);
-  expect(lossMarkers.reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().writes.lost);
+  expect(lossMarkersOf(frames).reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().writes.lost);
 });
 
 test("the example scenario in the docs runs unchanged", () => {

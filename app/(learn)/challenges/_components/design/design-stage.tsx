@@ -6,6 +6,7 @@ import { encodeRunLink } from "@/app/_shared/player/run-link";
 import { usePlayhead } from "@/app/_shared/player/use-playhead";
 import { cx } from "@/app/_shared/ui/cx";
 import { isSingleFile, pageHref } from "@/app/_shared/ui/page-links";
+import { ProgressBar } from "@/app/_shared/ui/progress-bar";
 import { formatCount, seconds } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import { frameAt } from "@/lib/simulator/playback/playhead";
@@ -15,7 +16,6 @@ import type { Counterexample } from "@/lib/teaching/challenge/design/judge";
 import type { Brief } from "@/lib/teaching/challenge/design/schema";
 import type { Step } from "@/lib/teaching/challenge/design/story";
 import { focusOnMount, headline, plainButton, stageColumn, textButton } from "../play/board";
-import { ProgressBar } from "../progress/progress-bar";
 import { mapCitiesOf, SitePicker, toggled } from "./site-picker";
 import type { DesignState } from "./use-design";
 

@@ -2,12 +2,12 @@ import { withSet } from "@/app/_shared/homework/links";
 import { buttonClass } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { challengeHref, isSingleFile } from "@/app/_shared/ui/page-links";
+import { ProgressBar } from "@/app/_shared/ui/progress-bar";
 import { ShareProgress } from "@/app/(learn)/_shared/progress/share-progress";
 import { deleteProgress } from "@/app/(learn)/_shared/progress/store";
 import { useProgress } from "@/app/(learn)/_shared/progress/use-progress";
 import { formatCount } from "@/lib/protocol/format";
 import { forgetPlayStates } from "../play/play-state";
-import { ProgressBar } from "../progress/progress-bar";
 import { ImportProgress } from "./import-progress";
 import { SetHomework } from "./set-homework";
 

@@ -1,8 +1,8 @@
 import { useMemo, useState } from "react";
 import { Button } from "@/app/_shared/ui/button";
 import { download } from "@/app/_shared/ui/download";
+import { ProgressBar } from "@/app/_shared/ui/progress-bar";
 import { course, itemsWithIds } from "@/lib/teaching/challenge/homework/course";
-import { ProgressBar } from "../progress/progress-bar";
 import { GradebookPanel } from "./gradebook-panel";
 import type { HandIn, Identities } from "./identity";
 import { IdentityColumns } from "./identity-columns";
