@@ -14,11 +14,11 @@ async function vote(tabs: readonly { readonly page: Page }[]): Promise<void> {
       .evaluateAll(([button]: HTMLElement[]) => button?.click());
 }
 
-/** Three students and two bots, with the predictions for a failover in. */
+/** A class of 30, of which three are tabs, with the predictions for a failover in. */
 async function classAtPrediction(page: Page, server: LabServer) {
   const lab = await createLab(server, { lesson: "taster" });
   const tabs = await openClass(page.context(), server, lab, 3);
-  await command(server, lab, { do: "addBots", count: 2 });
+  await command(server, lab, { do: "addBots", count: 27 });
   await command(server, lab, { do: "act", id: "leader-dies", step: "predict" });
   for (const [i, tab] of tabs.entries()) {
     await tab.page.getByText(/Choose one of \d answers/).waitFor();
@@ -94,13 +94,15 @@ export const liveShots: Readonly<Record<string, (page: Page, server: LabServer) 
     await pressNextUntil(page, "Close predictions");
   },
   async "free-lab"(page, server) {
-    const lab = await createLab(server, { preset: "postgres-async", sites: 4 });
+    const lab = await createLab(server, { preset: "postgres-async", oneCluster: true });
     const tabs = await openClass(page.context(), server, lab, 4);
     await waitForMesh(tabs);
+    await command(server, lab, { do: "addBots", count: 26 });
     await page.goto(lab.consoleUrl);
     await vote(tabs);
     for (const tab of tabs) await until(tab, "has every vote", ({ keys }) => keys.votes === tabs.length);
-    await command(server, lab, { do: "partition", groups: [["mumbai", "tokyo"]] });
+    await page.getByText("30 sites").first().waitFor();
+    await press(page, "Split the class in two");
     await vote(tabs);
     await page.locator("[data-part=kept]").first().waitFor();
   },

@@ -23,7 +23,7 @@ const exampleActs: Readonly<Record<Exclude<PictureName, (typeof formerRoutingNam
   restore: "cold-standby",
   fork: "no-fencing",
   heartbeats: "primary-offline",
-  logs: "leader-dies",
+  logs: "gitlab-2017",
   "recovery-point": "leader-dies",
   "stale-log": "missing",
   lww: "offline-lww",
@@ -47,7 +47,7 @@ async function play(act: string, isLobby = false, picture?: string): Promise<Boa
   // Only a whole lesson has a lobby. Optional acts are skipped, which saves playing them.
   const acts = lesson.acts.map((each) => ({ ...each, optional: each.id !== act }));
   const story = isLobby ? { lesson: { ...lesson, acts } } : { lesson, acts: [act] };
-  const [board] = await playBoards({ ...story, students: 5, seed: 1 });
+  const [board] = await playBoards({ ...story, students: 30, seed: 1 });
   return must(board, "a board");
 }
 
@@ -86,7 +86,7 @@ const diagram =
 export const simulatedShots: Readonly<Record<string, Shot>> = {
   "projector-lobby": wholePage("close-the-tab", "lobby", "projector"),
   "projector-result": wholePage("leader-dies", "result", "projector"),
-  phone: wholePage("offline-lww", "partition", "phone"),
+  phone: wholePage("no-fencing", "partition", "phone"),
   ...Object.fromEntries(
     Object.entries(exampleActs).map(([name, act]) => [`diagram-${name}`, diagram(act, name)]),
   ),
