@@ -61,7 +61,7 @@ async function timeLesson({ students, room, browser, time }: Class): Promise<voi
   const projector = await openDesktop(browser, `${room.server.origin}/screen/${room.lab.code}`);
   const pod = () => room.snapshot().pods[0];
   for (const id of ["failover", "forty-sites"]) {
-    await time(`starting the act ${id}`, () => room.startAct(id));
+    await time(`the start of ${id}`, () => room.startAct(id));
     await room.students("predict");
     await nextButton(teacher).click({ trial: true });
     const arrivals = [room.students("whenStepEnds", `${id} predict`), phone.whenStepEnds(`${id} predict`)];
@@ -77,6 +77,7 @@ async function timeLesson({ students, room, browser, time }: Class): Promise<voi
       await nextButton(teacher).click();
       await sees(projector, /votes? (during the partition|(are|is) gone)/);
     });
+    await time(`the full report of ${id}`, () => readLab(room.server, room.lab, "/report"));
   }
   await button(teacher, "What if?").click({ trial: true });
   await time("What if? in a lesson", async () => {
@@ -95,7 +96,6 @@ async function timeRecords({ room: { server, lab }, browser, time }: Class): Pro
     await page.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
     await sees(page, /Watch the replay/);
   });
-  await time("the full report of forty-sites", () => readLab(server, lab, "/report?pod=pod-2"));
   await time("the replay of failover", async () => {
     await page.getByRole("link", { name: "Watch the replay" }).click();
     await sees(page, /Writes: \d+ acknowledged/);
