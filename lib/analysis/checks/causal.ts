@@ -30,7 +30,7 @@ function prepareGraph(history: History): CausalGraph | Finding {
   if (!history.ops.some((op) => op.isRead)) return noEvidence("No client read anything.");
   const graph = causalGraphOf(history.ops);
   if (graph === null) return unknown("all", "The history is too large for vector clocks.", 0);
-  const thin = graph.ops.find((op) => op.isRead && op.version !== null && !graph.indexOf.has(op.version));
+  const thin = graph.ops.find((op, i) => op.isRead && op.version !== null && graph.sources[i] === undefined);
   if (thin !== undefined) {
     const text = `${describeCheckOp(thin)} returned ${thin.version}, which nobody wrote.`;
     return violated(`key ${thin.key}`, [thin.id], text, graph.steps);
@@ -41,30 +41,35 @@ function prepareGraph(history: History): CausalGraph | Finding {
   return violated("all", ids, text, graph.steps);
 }
 
-/** For each read, the last write to its key per chain in its causal past, excluding the write it read. */
-function* overwriters(graph: CausalGraph): Generator<readonly [read: number, write: number]> {
+/** A write to a read's key that is in the causal past of the read, but not of `source`, the write that it returned. */
+type Rival = { readonly read: number; readonly source: number | undefined; readonly write: number };
+
+/** Each read's last rival in each chain. Any other write is already ordered before the source. */
+function* rivalsIn(graph: CausalGraph): Generator<Rival> {
   const writes = writePlaces(graph);
   for (const [read, op] of graph.ops.entries()) {
     if (!op.isRead) continue;
-    for (const [chain, places] of writes.get(op.key) ?? []) {
-      const place = lastBelow(places, graph.past(read, chain));
-      if (place === undefined) continue;
-      const write = graph.sessions.chains[chain]?.[place] as number;
-      if (graph.ops[write]?.id !== op.version) yield [read, write];
+    const source = graph.sources[read];
+    for (const { chain, places } of writes.get(op.key) ?? []) {
+      const from = source === undefined ? 0 : graph.past(source, chain);
+      const to = graph.past(read, chain);
+      const place = from < to ? lastBelow(places, to) : undefined;
+      if (place === undefined || place < from) continue;
+      yield { read, source, write: graph.sessions.chains[chain]?.[place] as number };
     }
   }
 }
 
-/** Key → chain → ascending indices of its writes in that chain. */
-function writePlaces({ ops, sessions }: CausalGraph): Map<string, Map<number, number[]>> {
-  const found = new Map<string, Map<number, number[]>>();
+/** For each key, the chains that write it, with the ascending places of those writes. */
+function writePlaces({ ops, sessions }: CausalGraph) {
+  const found = new Map<string, { readonly chain: number; readonly places: number[] }[]>();
   for (const [chain, members] of sessions.chains.entries()) {
     for (const [place, i] of members.entries()) {
       const op = ops[i] as CheckOp;
       if (op.isRead) continue;
-      const chains = found.get(op.key) ?? new Map<number, number[]>();
-      found.set(op.key, chains);
-      addToGroup(chains, chain, place);
+      const last = found.get(op.key)?.at(-1);
+      if (last?.chain === chain) last.places.push(place);
+      else addToGroup(found, op.key, { chain, places: [place] });
     }
   }
   return found;
@@ -75,10 +80,9 @@ function lastBelow(sorted: readonly number[], limit: number): number | undefined
 }
 
 function findStaleRead(graph: CausalGraph): Finding | null {
-  for (const [read, write] of overwriters(graph)) {
-    const [reader, writer] = [graph.ops[read] as CheckOp, graph.ops[write] as CheckOp];
-    const source = reader.version === null ? undefined : graph.indexOf.get(reader.version);
+  for (const { read, source, write } of rivalsIn(graph)) {
     if (source !== undefined && !graph.happenedBefore(source, write)) continue;
+    const [reader, writer] = [graph.ops[read] as CheckOp, graph.ops[write] as CheckOp];
     const text =
       `${describeCheckOp(reader)} returned ${versionName(reader.version)}, although ${describeCheckOp(writer)}, ` +
       "a later write, was in its causal past.";
@@ -94,9 +98,7 @@ function findStaleRead(graph: CausalGraph): Finding | null {
 
 function findOrderConflict(graph: CausalGraph): Finding | null {
   const ordered = new Map<number, Set<number>>();
-  for (const [read, write] of overwriters(graph)) {
-    const version = graph.ops[read]?.version ?? null;
-    const source = version === null ? undefined : graph.indexOf.get(version);
+  for (const { source, write } of rivalsIn(graph)) {
     if (source === undefined) continue;
     const earlier = ordered.get(source);
     if (earlier === undefined) ordered.set(source, new Set([write]));
@@ -121,7 +123,8 @@ function findOrderConflict(graph: CausalGraph): Finding | null {
 type CausalGraph = {
   readonly ops: readonly CheckOp[];
   readonly sessions: SessionOrder;
-  readonly indexOf: ReadonlyMap<string, number>;
+  /** The write that each read returned. */
+  readonly sources: readonly (number | undefined)[];
   /** Direct predecessors, by session order and reads-from. */
   readonly before: (op: number) => readonly number[];
   /** A topological order, or null if there is a `cycle`. */
@@ -145,9 +148,9 @@ function causalGraphOf(history: readonly CheckOp[]): CausalGraph | null {
   if (ops.length * width > maxVectorEntries) return null;
   const indexOf = new Map<string, number>();
   for (const [i, op] of ops.entries()) if (!op.isRead) indexOf.set(op.id, i);
-  const source = ops.map((op) => (op.isRead && op.version !== null ? indexOf.get(op.version) : undefined));
+  const sources = ops.map((op) => (op.isRead && op.version !== null ? indexOf.get(op.version) : undefined));
   const before = (op: number) => {
-    const from = source[op];
+    const from = sources[op];
     return from === undefined ? sessions.before(op) : [...sessions.before(op), from];
   };
   const { order, cycle } = topologicalOrder(ops.length, before);
@@ -156,7 +159,7 @@ function causalGraphOf(history: readonly CheckOp[]): CausalGraph | null {
   return {
     ops,
     sessions,
-    indexOf,
+    sources,
     before,
     order,
     cycle,

@@ -72,7 +72,8 @@ export function judgementsOf(
   }
   const finders: Readonly<Record<CheckName, () => Finding>> = {
     linearizable: () => unlessIncomplete(linearizable()),
-    sequential: () => unlessIncomplete(checkSequential(history(), order(), linearizable(), budget)),
+    sequential: () =>
+      unlessIncomplete(checkSequential(history(), order(), linearizable(), budget, causality)),
     causal: () => causality().causal,
     "causal-convergence": () => causality().convergence,
     "read-your-writes": () => checkGuarantee("read-your-writes", history(), order()),

@@ -19,6 +19,7 @@ export function checkSequential(
   order: VersionOrder,
   linearizable: Finding,
   budget: number,
+  causality = () => checkCausality(history),
 ): Finding {
   if (linearizable.verdict === "no-evidence") return linearizable;
   const siblings = siblingsRead(history);
@@ -26,7 +27,7 @@ export function checkSequential(
   const explained = "One order of all operations respects the order within every session.";
   if (linearizable.verdict === "holds" && !hasTouchingIntervals(history.ops))
     return holds(explained, linearizable.steps);
-  const convergent = checkCausality(history).convergence;
+  const convergent = causality().convergence;
   const steps = linearizable.steps + convergent.steps;
   if (convergent.verdict === "violated") return { ...convergent, steps };
   const read = new Set(history.ops.filter((op) => op.isRead).map((op) => op.version));
