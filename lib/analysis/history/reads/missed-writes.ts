@@ -52,6 +52,8 @@ export function createMissedWriteFinder(
   const saved = createRecent<string, Ack[]>(maxKeys);
   /** For each local read, the writes missing from its site at invocation. */
   const missingAtInvoke = createRecent<string, readonly string[]>(maxReads);
+  /** Reads that the edge invoked. They are remote, although the serving site traces an invocation too. */
+  const routed = createRecent<string, true>(maxReads);
   /** Per key, the merged version vectors of all removals. */
   const seenByRemovals = createRecent<string, Vector>(maxKeys);
   /** Reads not yet evaluated, by the site that served them. */
@@ -161,6 +163,15 @@ export function createMissedWriteFinder(
     if (isOutOfOrder && !arrivedMs.has(site)) arrivedMs.set(site, createRecent(maxAcksPerKey));
   }
 
+  function onInvoke(call: EventOf<"invoke">): void {
+    const { site, id } = call;
+    if (site === "edge") routed.set(id, true);
+    else {
+      watch(site);
+      if (!routed.get(id)) missingAtInvoke.set(id, missingAt(site, call, Number.POSITIVE_INFINITY));
+    }
+  }
+
   function onArrival({ site, op, f, key, shadow, atMs, errMs }: Arrival): void {
     arrivedMs.get(site)?.set(op, atMs - errMs);
     if (canEmpty(f)) seenByRemovals.set(key, mergeVectors(seenByRemovals.get(key) ?? {}, shadow));
@@ -183,10 +194,8 @@ export function createMissedWriteFinder(
       judge(site, earliestMs);
       judgeAgain(site, earliestMs - silentMs);
       if (isArrival(event)) onArrival(event);
-      else if (event.kind === "invoke" && isRead(event.f) && site !== "edge") {
-        watch(site);
-        missingAtInvoke.set(event.id, missingAt(site, event, Number.POSITIVE_INFINITY));
-      } else if (event.kind === "view") isQuorum = event.mode === "quorum";
+      else if (event.kind === "invoke" && isRead(event.f)) onInvoke(event);
+      else if (event.kind === "view") isQuorum = event.mode === "quorum";
       else if (event.kind === "role") onRole(event);
       else if (lostDiskOf(faultIn(event))) judgeAgain(faultIn(event)?.site ?? "", Number.POSITIVE_INFINITY);
     },
