@@ -14,12 +14,23 @@ import { abortedRead, type CheckOp, describeCheckOp, type History, versionName }
 export function checkCausality(history: History): Readonly<Record<"causal" | "convergence", Finding>> {
   const graph = prepareGraph(history);
   if ("verdict" in graph) return { causal: graph, convergence: graph };
-  const stale = findStaleRead(graph);
+  const earlier = new Map<number, Set<number>>();
+  const writes = writePlaces(graph);
+  for (const [read, { isRead, key }] of graph.ops.entries()) {
+    if (!isRead) continue;
+    const source = graph.sources[read];
+    for (const write of rivalsOf(graph, read, writes.get(key) ?? [])) {
+      if (source === undefined || graph.happenedBefore(source, write)) {
+        const stale = staleRead(graph, read, write);
+        return { causal: stale, convergence: stale };
+      }
+      earlier.set(source, (earlier.get(source) ?? new Set<number>()).add(write));
+    }
+  }
   return {
-    causal: stale ?? holds("Every read saw every write in its causal past.", graph.steps),
+    causal: holds("Every read saw every write in its causal past.", graph.steps),
     convergence:
-      stale ??
-      findOrderConflict(graph) ??
+      findOrderConflict(graph, earlier) ??
       holds("One order of the writes to each key explains what every session saw.", graph.steps),
   };
 }
@@ -41,28 +52,27 @@ function prepareGraph(history: History): CausalGraph | Finding {
   return violated("all", ids, text, graph.steps);
 }
 
-/** A write to a read's key that is in the causal past of the read, but not of `source`, the write that it returned. */
-type Rival = { readonly read: number; readonly source: number | undefined; readonly write: number };
+/** The ascending places of one chain's writes to a key. */
+type ChainWrites = { readonly chain: number; readonly places: number[] };
 
-/** Each read's last rival in each chain. Any other write is already ordered before the source. */
-function* rivalsIn(graph: CausalGraph): Generator<Rival> {
-  const writes = writePlaces(graph);
-  for (const [read, op] of graph.ops.entries()) {
-    if (!op.isRead) continue;
-    const source = graph.sources[read];
-    for (const { chain, places } of writes.get(op.key) ?? []) {
-      const from = source === undefined ? 0 : graph.past(source, chain);
-      const to = graph.past(read, chain);
-      const place = from < to ? lastBelow(places, to) : undefined;
-      if (place === undefined || place < from) continue;
-      yield { read, source, write: graph.sessions.chains[chain]?.[place] as number };
-    }
+/**
+ * The last write of each chain that is in the causal past of a read, but not in that of the write that it returned.
+ * Any other is already ordered before that write.
+ */
+function rivalsOf({ sources, sessions, past }: CausalGraph, read: number, writes: readonly ChainWrites[]) {
+  const source = sources[read];
+  const rivals: number[] = [];
+  for (const { chain, places } of writes) {
+    const from = source === undefined ? 0 : past(source, chain);
+    const to = past(read, chain);
+    const place = from < to ? lastBelow(places, to) : undefined;
+    if (place !== undefined && place >= from) rivals.push(sessions.chains[chain]?.[place] as number);
   }
+  return rivals;
 }
 
-/** For each key, the chains that write it, with the ascending places of those writes. */
-function writePlaces({ ops, sessions }: CausalGraph) {
-  const found = new Map<string, { readonly chain: number; readonly places: number[] }[]>();
+function writePlaces({ ops, sessions }: CausalGraph): ReadonlyMap<string, readonly ChainWrites[]> {
+  const found = new Map<string, ChainWrites[]>();
   for (const [chain, members] of sessions.chains.entries()) {
     for (const [place, i] of members.entries()) {
       const op = ops[i] as CheckOp;
@@ -79,34 +89,23 @@ function lastBelow(sorted: readonly number[], limit: number): number | undefined
   return sorted[prefixLength(sorted, (each) => each < limit) - 1];
 }
 
-function findStaleRead(graph: CausalGraph): Finding | null {
-  for (const { read, source, write } of rivalsIn(graph)) {
-    if (source !== undefined && !graph.happenedBefore(source, write)) continue;
-    const [reader, writer] = [graph.ops[read] as CheckOp, graph.ops[write] as CheckOp];
-    const text =
-      `${describeCheckOp(reader)} returned ${versionName(reader.version)}, although ${describeCheckOp(writer)}, ` +
-      "a later write, was in its causal past.";
-    return violated(
-      `key ${reader.key}`,
-      source === undefined ? [writer.id, reader.id] : [reader.version ?? "", writer.id, reader.id],
-      text,
-      graph.steps,
-    );
-  }
-  return null;
+function staleRead({ ops, steps }: CausalGraph, read: number, write: number): Finding {
+  const [reader, writer] = [ops[read] as CheckOp, ops[write] as CheckOp];
+  const text =
+    `${describeCheckOp(reader)} returned ${versionName(reader.version)}, although ${describeCheckOp(writer)}, ` +
+    "a later write, was in its causal past.";
+  const ids = reader.version === null ? [writer.id, reader.id] : [reader.version, writer.id, reader.id];
+  return violated(`key ${reader.key}`, ids, text, steps);
 }
 
-function findOrderConflict(graph: CausalGraph): Finding | null {
-  const ordered = new Map<number, Set<number>>();
-  for (const { source, write } of rivalsIn(graph)) {
-    if (source === undefined) continue;
-    const earlier = ordered.get(source);
-    if (earlier === undefined) ordered.set(source, new Set([write]));
-    else earlier.add(write);
-  }
+/** `earlier` maps a write to the concurrent ones that a reader saw it replace. */
+function findOrderConflict(
+  graph: CausalGraph,
+  earlier: ReadonlyMap<number, ReadonlySet<number>>,
+): Finding | null {
   const { cycle } = topologicalOrder(graph.ops.length, (op) => [
     ...graph.before(op),
-    ...(ordered.get(op) ?? []),
+    ...(earlier.get(op) ?? []),
   ]);
   if (cycle.length === 0) return null;
   const writes = cycle.map((op) => graph.ops[op] as CheckOp).filter((op) => !op.isRead);

@@ -16,7 +16,7 @@ import { beforeLastChange, type GuaranteeStatus, guaranteesByCheck } from "./gua
 import { checkLinearizable } from "./linearizable";
 import { clockErrors, historyOf, lacksWrites, withUnreportedWrites } from "./record";
 import { checkSequential } from "./sequential";
-import { checkGuarantee } from "./sessions";
+import { checkGuarantee, type Guarantee, sessionLogsOf } from "./sessions";
 import { versionOrderOf } from "./version-order";
 
 /** A verdict and what it cost. */
@@ -63,9 +63,12 @@ export function judgementsOf(
   const order = once(() => versionOrderOf(events));
   const linearizable = once(() => checkLinearizable(history(), budget));
   const causality = once(() => checkCausality(history()));
+  const sessionLogs = once(() => sessionLogsOf(history()));
+  const guarantee = (name: Guarantee) => checkGuarantee(name, history(), order(), sessionLogs());
+  const isIncomplete = once(() => run.isProvisional && lacksWrites(events));
   /** These checks explain each value by the writes before it, so a missing write looks like a violation. */
   function unlessIncomplete(finding: Finding): Finding {
-    if (finding.verdict !== "violated" || !run.isProvisional || !lacksWrites(events)) return finding;
+    if (finding.verdict !== "violated" || !isIncomplete()) return finding;
     const text =
       "The trace lacks some writes that the sites have seen, as after a restore or in a very long lab.";
     return unknown(finding.scope, text, finding.steps);
@@ -76,10 +79,10 @@ export function judgementsOf(
       unlessIncomplete(checkSequential(history(), order(), linearizable(), budget, causality)),
     causal: () => causality().causal,
     "causal-convergence": () => causality().convergence,
-    "read-your-writes": () => checkGuarantee("read-your-writes", history(), order()),
-    "monotonic-reads": () => checkGuarantee("monotonic-reads", history(), order()),
-    "monotonic-writes": () => checkGuarantee("monotonic-writes", history(), order()),
-    "writes-follow-reads": () => checkGuarantee("writes-follow-reads", history(), order()),
+    "read-your-writes": () => guarantee("read-your-writes"),
+    "monotonic-reads": () => guarantee("monotonic-reads"),
+    "monotonic-writes": () => guarantee("monotonic-writes"),
+    "writes-follow-reads": () => guarantee("writes-follow-reads"),
     convergence: () => checkConvergence(ops, sites, sitesShowing(run), run.isProvisional),
     "split-brain": () => checkSplitBrain(acknowledgements(events, ops)),
     "lost-update": () => checkLostUpdate(ops, run.judgedWrites?.() ?? checkWrites(run, writesOf(events))),

@@ -63,7 +63,8 @@ export function withUnreportedWrites(
   events: readonly TraceEvent[],
 ): readonly ReportOp[] {
   const known = new Set(ops.map(({ id }) => id));
-  const lastReportedMs = new Map(events.map(({ site, atMs, errMs }) => [site as string, atMs - errMs]));
+  const lastReportedMs = new Map<string, number>();
+  for (const { site, atMs, errMs } of events) lastReportedMs.set(site, atMs - errMs);
   const unreported: ReportOp[] = [];
   for (const event of events) {
     if (!isArrival(event) || known.has(event.op)) continue;

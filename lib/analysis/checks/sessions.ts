@@ -77,7 +77,6 @@ type Walk = {
   readonly rule: Rule;
   readonly logs: SessionLogs;
   readonly order: VersionOrder;
-  readonly writes: ReadonlyMap<string, CheckOp>;
   readonly constraints: Constraints;
 };
 
@@ -88,12 +87,16 @@ const maxOpenConstraints = 500_000;
  * Checks one session guarantee. It is violated exactly when no version order consistent with the cluster's reported
  * order explains every read.
  */
-export function checkGuarantee(guarantee: Guarantee, history: History, order: VersionOrder): Finding {
+export function checkGuarantee(
+  guarantee: Guarantee,
+  history: History,
+  order: VersionOrder,
+  logs = sessionLogsOf(history),
+): Finding {
   const rule = rules[guarantee];
   const constraints = createConstraints(order);
-  const writes = new Map(history.ops.filter((op) => !op.isRead).map((op) => [op.id, op]));
-  const walk: Walk = { rule, order, writes, constraints, logs: sessionLogsOf(history.ops) };
-  for (const [session, log] of walk.logs.sessions) {
+  const walk: Walk = { rule, order, constraints, logs };
+  for (const [session, log] of logs.sessions) {
     const found = walkSession(walk, log);
     if (found !== null) return violated(`session ${session}`, found.ops, found.text, constraints.total());
     if (constraints.open() > maxOpenConstraints) {
@@ -130,13 +133,8 @@ function walkSession(walk: Walk, { events }: SessionLog): Contradiction | null {
 }
 
 /** Adopts any new floors that the writer's session had set before the write that `read` saw. */
-function inherit(
-  { rule, logs, writes }: Walk,
-  floors: Floors,
-  taken: Map<string, number>,
-  read: CheckOp,
-): void {
-  const write = read.version === null ? undefined : writes.get(read.version);
+function inherit({ rule, logs }: Walk, floors: Floors, taken: Map<string, number>, read: CheckOp): void {
+  const write = read.version === null ? undefined : logs.writes.get(read.version);
   if (write === undefined) return;
   const done = logs.sessions.get(write.session)?.answered ?? [];
   const upTo = logs.answersBefore.get(write) ?? 0;
@@ -242,15 +240,17 @@ type SessionLog = {
 type SessionLogs = {
   readonly sessions: ReadonlyMap<string, SessionLog>;
   readonly answersBefore: ReadonlyMap<CheckOp, number>;
+  readonly writes: ReadonlyMap<string, CheckOp>;
 };
 
 /** Groups operations, given in call order, by session. A response precedes a simultaneous call. */
-function sessionLogsOf(ops: readonly CheckOp[]): SessionLogs {
+export function sessionLogsOf({ ops }: History): SessionLogs {
   const answersBefore = new Map<CheckOp, number>();
   const sessions = new Map<string, SessionLog>();
   for (const [session, own] of groupBy(ops, (op) => op.session))
     sessions.set(session, logOf(own, answersBefore));
-  return { sessions, answersBefore };
+  const writes = new Map(ops.filter((op) => !op.isRead).map((op) => [op.id, op]));
+  return { sessions, answersBefore, writes };
 }
 
 function logOf(own: readonly CheckOp[], answersBefore: Map<CheckOp, number>): SessionLog {
