@@ -16,11 +16,11 @@ export function inCausalOrder(received: readonly TraceEvent[]): TraceEvent[] {
   const eventAt = (i: number) => received[i] as TraceEvent;
   const causeOf = causesIn(received);
   const logs = new Map<string, NodeLog>();
-  for (const [i, { site }] of received.entries()) {
+  received.forEach(({ site }, i) => {
     const log = logs.get(site) ?? { indices: [], placed: 0 };
     log.indices.push(i);
     logs.set(site, log);
-  }
+  });
   const ordered: TraceEvent[] = [];
   // A set of the events would take forty times the memory.
   const isPlaced = new Uint8Array(received.length);
@@ -44,8 +44,9 @@ export function inCausalOrder(received: readonly TraceEvent[]): TraceEvent[] {
   }
 
   // Sort by latest possible time, so that a view precedes the sites' reactions to it.
-  const latestMs = (i: number) => eventAt(i).atMs + eventAt(i).errMs;
-  for (const i of Array.from(received, (_, i) => i).sort((a, b) => latestMs(a) - latestMs(b))) placeUpTo(i);
+  const latestMs = received.map(({ atMs, errMs }) => atMs + errMs);
+  const byTime = (a: number, b: number) => (latestMs[a] as number) - (latestMs[b] as number);
+  for (const i of received.map((_, i) => i).sort(byTime)) placeUpTo(i);
   return ordered;
 }
 
@@ -57,12 +58,12 @@ function causesIn(events: readonly TraceEvent[]): (event: TraceEvent) => number 
   const accepted = new Map<string, number>();
   const invoked = new Map<string, number>();
   const sent = new Map<string, number>();
-  for (const [i, event] of events.entries()) {
+  events.forEach((event, i) => {
     if (event.kind === "send") sent.set(`${event.site} ${event.e}`, i);
     else if (event.kind === "append" && !accepted.has(event.op)) accepted.set(event.op, i);
     else if (event.kind === "invoke" && event.site === "edge" && !invoked.has(event.id))
       invoked.set(event.id, i);
-  }
+  });
   return (event) => {
     if (event.kind === "recv") return sent.get(`${event.from} ${event.vc[event.from]}`);
     if (event.kind === "apply") return accepted.get(event.op);

@@ -27,12 +27,14 @@ export type MissedWriteFinder = {
 type Ack = { readonly op: string; readonly atMs: number; readonly errMs: number };
 /** A read, and what was known to be missing at its site when it was first judged. */
 type Judged = CompletedOp & { readonly missing: readonly string[] };
+/** One site's reads. Every event asks whether any has ended, which `firstEndMs` answers without a scan. */
+type Queue<Read> = { reads: Read[]; firstEndMs: number };
 
 const maxKeys = 2_000;
 const maxReads = 2_000;
 /** Older writes are not needed: a site that lacks one also lacks its author's newer ones. */
 const maxAcksPerKey = 200;
-/** Per site, because every event scans the list. Only scripts exceed this; their extra reads are evaluated once. */
+/** Per site, because each due read scans the list. Only scripts exceed this; their extra reads are evaluated once. */
 const maxRechecks = 200;
 /** A site whose trace is silent for this long had nothing to report, in ms. */
 const silentMs = 2_000;
@@ -57,8 +59,8 @@ export function createMissedWriteFinder(
   /** Per key, the merged version vectors of all removals. */
   const seenByRemovals = createRecent<string, Vector>(maxKeys);
   /** Reads not yet evaluated, by the site that served them. */
-  const waiting = new Map<string, CompletedOp[]>();
-  const judgedOnce = new Map<string, Judged[]>();
+  const waiting = new Map<string, Queue<CompletedOp>>();
+  const judgedOnce = new Map<string, Queue<Judged>>();
   /** Earliest possible arrival times of recent writes, for each site that serves reads. */
   const arrivedMs = new Map<string, Recent<string, number>>();
   /** When each site last finished a full sync. The trace omits its contents, so no older write counts as missing. */
@@ -70,20 +72,19 @@ export function createMissedWriteFinder(
   let isOutOfOrder = false;
 
   function judge(site: string, beforeMs: number): void {
-    for (const read of takeEnded(waiting, site, beforeMs)) {
+    for (const read of takeEnded(waiting.get(site), beforeMs)) {
       const { call } = read;
       const absent =
         (call.site === site ? missingAtInvoke.get(call.id) : undefined) ?? missingFor(read, site);
       const missing = [...absent, ...heldBackFrom(read, site)];
       if (missing.length > 0) onJudged(read, missedBy(read, site, missing));
-      if (!isOutOfOrder) continue;
-      const again = listIn(judgedOnce, site);
-      if (again.length < maxRechecks) again.push({ missing, ...read });
+      if (isOutOfOrder && (judgedOnce.get(site)?.reads.length ?? 0) < maxRechecks)
+        enqueue(judgedOnce, site, { missing, ...read });
     }
   }
 
   function judgeAgain(site: string, beforeMs: number): void {
-    for (const read of takeEnded(judgedOnce, site, beforeMs)) {
+    for (const read of takeEnded(judgedOnce.get(site), beforeMs)) {
       const missing = [...new Set([...read.missing, ...missingFor(read, site)])];
       if (missing.length > 0) onJudged(read, missedBy(read, site, missing));
     }
@@ -208,12 +209,11 @@ export function createMissedWriteFinder(
       const { kind, servedBy, atMs } = read.end;
       if (kind !== "ok" || servedBy === null) return;
       watch(servedBy);
-      const reads = listIn(waiting, servedBy);
-      reads.push(read);
+      const { reads } = enqueue(waiting, servedBy, read);
       // Batched, because each pass scans every pending read.
       if ((reads[0]?.end.atMs ?? atMs) < atMs - 2 * forceJudgeMs) judgeFinally(servedBy, atMs - forceJudgeMs);
     },
-    isPending: (site, op) => waiting.get(site)?.some(({ end }) => end.id === op) === true,
+    isPending: (site, op) => waiting.get(site)?.reads.some(({ end }) => end.id === op) === true,
     settle(nowMs) {
       for (const site of waiting.keys()) judgeFinally(site, nowMs - silentMs);
     },
@@ -233,28 +233,35 @@ function isMissedByQuorum(write: Write, { shown, value, mayBeRemoved }: Answer):
   return shown.wallMs < write.wallMs || (wouldBeSibling && siblingValuesOf(value) === null);
 }
 
-function listIn<Read>(bySite: Map<string, Read[]>, site: string): Read[] {
-  const reads = bySite.get(site) ?? [];
-  bySite.set(site, reads);
-  return reads;
-}
-
 const none: readonly never[] = [];
 
-/** Removes and returns a site's reads that certainly completed before `beforeMs`. */
-function takeEnded<Read extends CompletedOp>(
-  bySite: Map<string, Read[]>,
+const latestEndMs = ({ end }: CompletedOp) => end.atMs + end.errMs;
+
+function enqueue<Read extends CompletedOp>(
+  bySite: Map<string, Queue<Read>>,
   site: string,
+  read: Read,
+): Queue<Read> {
+  const queue = bySite.get(site) ?? { reads: [], firstEndMs: Number.POSITIVE_INFINITY };
+  bySite.set(site, queue);
+  queue.reads.push(read);
+  queue.firstEndMs = Math.min(queue.firstEndMs, latestEndMs(read));
+  return queue;
+}
+
+/** Removes and returns the reads that certainly completed before `beforeMs`. */
+function takeEnded<Read extends CompletedOp>(
+  queue: Queue<Read> | undefined,
   beforeMs: number,
 ): readonly Read[] {
-  const reads = bySite.get(site);
-  const hasEnded = ({ end }: Read) => end.atMs + end.errMs < beforeMs;
-  if (reads === undefined || !reads.some(hasEnded)) return none;
-  bySite.set(
-    site,
-    reads.filter((read) => !hasEnded(read)),
+  if (queue === undefined || queue.firstEndMs >= beforeMs) return none;
+  const { reads } = queue;
+  queue.reads = reads.filter((read) => latestEndMs(read) >= beforeMs);
+  queue.firstEndMs = queue.reads.reduce(
+    (first, read) => Math.min(first, latestEndMs(read)),
+    Number.POSITIVE_INFINITY,
   );
-  return reads.filter(hasEnded);
+  return reads.filter((read) => latestEndMs(read) < beforeMs);
 }
 
 function lastBefore(saved: readonly Ack[], beforeMs: number): Ack | undefined {

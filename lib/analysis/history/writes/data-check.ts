@@ -59,7 +59,8 @@ function stateAt({ state, versions, beside }: SiteAtEnd, key: string): FinalKey 
 function witnessesIn(run: Run): (key: string) => readonly SiteAtEnd[] {
   const { config, authority, isProvisional } = run;
   const showing = sitesShowing(run);
-  const lastChange = new Map<string, number>(run.events.filter(changesData).map(({ site, e }) => [site, e]));
+  const lastChange = new Map<string, number>();
+  for (const event of run.events) if (changesData(event)) lastChange.set(event.site, event.e);
   const isTraced = ({ site, lastChangeE }: SiteAtEnd) =>
     !isProvisional || lastChange.get(site) === lastChangeE;
   // Under VRRP the sites choose the primary, and the view only follows.

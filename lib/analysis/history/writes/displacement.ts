@@ -7,7 +7,7 @@ import { isRegisterWrite, mergesConcurrent, replacesWholeValue, usesYjs } from "
 
 type Lookup = {
   readonly latest: (op: string) => Write | undefined;
-  readonly allAttempts: () => readonly Write[];
+  readonly attempts: ReadonlyMap<string, readonly Write[]>;
 };
 
 export function recordDisplacement(write: Write, arrival: Arrival, log: Lookup): void {
@@ -42,15 +42,17 @@ function recordConflict(write: Write, arrival: Arrival, log: Lookup): void {
     if (shouldWin && one === write && isAheadOfItsPast(write, site, log)) continue;
     for (const [other] of reversedAt) winner?.beatenAt.delete(other);
     // A write that beat a collected tombstone loses again if another site still has that.
-    if (isBeating && ![...(shown?.beatenAt.values() ?? [])].includes(one.op)) shown?.lostTo.delete(one.op);
+    if (isBeating && !shown?.beatenAt.values().includes(one.op)) shown?.lostTo.delete(one.op);
     one.lostTo.add(shows);
     one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
     if (isBeating) one.beatenAt.set(site, shows);
   }
 }
 
-function isAheadOfItsPast(write: Write, site: string, { allAttempts }: Lookup): boolean {
-  return allAttempts().some((each) => each.era === write.era && saw(write, each) && !each.holders.has(site));
+function isAheadOfItsPast(write: Write, site: string, { attempts }: Lookup): boolean {
+  const isMissing = (each: Write) => each.era === write.era && saw(write, each) && !each.holders.has(site);
+  for (const each of attempts.values()) if (each.some(isMissing)) return true;
+  return false;
 }
 
 /** Only its author's site knows what a write replaced. Until that reports, a replica's view stands in. */

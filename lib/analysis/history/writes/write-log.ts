@@ -156,7 +156,7 @@ export function createWriteLog(): WriteLog {
     if (write.era === null && (known === undefined || kind === "append")) write.place = position;
     if (write.era === null) logOf(write.epoch).onArrival(write, site);
     markUndelivered(write);
-    recordDisplacement(write, event, { latest, allAttempts });
+    recordDisplacement(write, event, { latest, attempts });
   }
 
   function onNote(event: EventOf<"note">): void {
