@@ -7,16 +7,26 @@ import type { BuiltReport } from "./report-queue";
 
 const program = fileURLToPath(new URL("./report-worker.js", import.meta.url));
 
-/** What a worker uses beside its old generation: Node itself, the young generation and the report's bytes. */
-const overheadMb = 96;
+/** What a worker uses beside its heap: Node itself and the report's bytes. */
+const overheadMb = 84;
 
-/** By default V8 spends memory and cores to keep its pauses short, which a report does not need. */
+/**
+ * By default V8 spends memory and cores to keep its pauses short, which a report does not need. Nor does a report run
+ * long enough to repay inlining, with which compiling takes a third of its CPU time.
+ */
 const leanFlags = [
-  "--max-semi-space-size=4",
+  "--no-turbo-inlining",
   "--heap-growing-percent=10",
   "--no-incremental-marking",
   "--single-threaded-gc",
 ];
+
+/** The young generation is three semi-spaces, whose size is a power of two. Larger ones are collected less often. */
+function heapFlags(memoryMb: number): readonly string[] {
+  const semiSpaceMb = Math.max(4, 2 ** Math.floor(Math.log2(memoryMb / 64)));
+  const oldSpaceMb = memoryMb - overheadMb - 3 * semiSpaceMb;
+  return [`--max-semi-space-size=${semiSpaceMb}`, `--max-old-space-size=${oldSpaceMb}`];
+}
 
 const outOfMemory = apiError(
   "UNAVAILABLE",
@@ -31,7 +41,7 @@ const outOfMemoryExits: readonly unknown[] = ["SIGABRT", "SIGTRAP", "SIGKILL", 1
  * out of memory can abort the whole server.
  */
 export function runWorker(input: AsyncIterable<string>, memoryMb: number, signal: AbortSignal) {
-  const args = [`--max-old-space-size=${memoryMb - overheadMb}`, ...leanFlags, program];
+  const args = [...heapFlags(memoryMb), ...leanFlags, program];
   const options = { encoding: "buffer", maxBuffer: Infinity, windowsHide: true, signal } as const;
   return new Promise<BuiltReport>((resolve, reject) => {
     const worker = execFile(process.execPath, args, options, (error, report) => {
