@@ -95,8 +95,10 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
     },
     deliver(site, name) {
       const op = name === null ? undefined : accepted.get(name);
+      // Opening a store empties its inbox.
+      const store = enter(site);
       if (op !== undefined) addToGroup(inboxes, site, op);
-      if (enter(site) === firstStore()) at(site);
+      if (store === firstStore()) at(site);
     },
     converge() {
       const store = firstStore();
