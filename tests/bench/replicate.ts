@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import type { Browser, Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { createLab, type LabServer, startLabServer } from "../e2e/lab-server";
@@ -15,6 +16,8 @@ const writes = 10_000;
 const warmUp = 5_000;
 const outstanding = 64;
 const value = "x".repeat(100);
+/** A built checkout of the release to compare with. */
+const baselineRoot = process.env.BENCH_BASELINE;
 
 type Script = { put: (key: string, value: string) => Promise<{ status: string; tookMs: number }> };
 type Stock = {
@@ -34,6 +37,8 @@ type Echo = {
   measureCommits: (n: number, bytes: number) => Promise<number[]>;
 };
 type BenchWindow = { faultline: Script; stock: Stock; echo: Echo };
+/** `old` runs the build in `BENCH_BASELINE`, if that is set. */
+type Servers = { readonly current: LabServer; readonly old: LabServer | null };
 
 const median = (samples: readonly number[]) => must(quantile(samples, 0.5), "a sample");
 
@@ -145,12 +150,12 @@ async function stockThroughput(pages: BenchPages, browser: Browser): Promise<num
   const context = await browser.newContext();
   const [a, b] = [await context.newPage(), await context.newPage()];
   for (const page of [a, b]) await page.goto(pages.url("stock"));
-  const join = (page: Page) =>
+  const joinRoom = (page: Page) =>
     page.evaluate(
       (url) => (window as unknown as BenchWindow).stock.join("replicate", url, 1),
       pages.stockSignalling,
     );
-  await Promise.all([join(a), join(b)]);
+  await Promise.all([joinRoom(a), joinRoom(b)]);
   const run = async (count: number) => {
     const received = b.evaluate((n) => (window as unknown as BenchWindow).stock.received(n), count);
     const beganAt = Date.now();
@@ -205,16 +210,24 @@ async function inRotation<T extends object>(
 }
 
 /** Takes each measurement once, beside its baseline. Over six rounds, each takes every position equally often. */
-async function measureRound(server: LabServer, pages: BenchPages, browser: Browser, turn: number) {
+async function measureRound({ current, old }: Servers, pages: BenchPages, browser: Browser, turn: number) {
+  const bothBuilds = (preset: string) =>
+    inRotation(
+      {
+        current: () => productThroughput(current, browser, preset),
+        old: async () => old && productThroughput(old, browser, preset),
+      },
+      turn,
+    );
   const { ours, bare } = await inRotation(
-    { ours: () => productRoundTrip(server, browser), bare: () => measureLowerBounds(pages, browser) },
+    { ours: () => productRoundTrip(current, browser), bare: () => measureLowerBounds(pages, browser) },
     turn,
   );
   const floods = await inRotation(
     {
-      lww: () => productThroughput(server, browser, "dynamodb-global-tables"),
+      lww: () => bothBuilds("dynamodb-global-tables"),
       stock: () => stockThroughput(pages, browser),
-      crdt: () => productThroughput(server, browser, "yjs"),
+      crdt: () => bothBuilds("yjs"),
     },
     turn,
   );
@@ -253,39 +266,45 @@ function report(all: readonly Round[]): void {
   });
   const floods = { bench: "replicate", unit: "ops/s", n: rounds * writes } as const;
   for (const rule of ["lww", "crdt"] as const) {
-    const ratios = all.map((each) => round(each[rule].replicated / each.stock, 2));
+    const replicated: Metric = (each) => each[rule].current.replicated;
+    const beside = (baseline: Metric, name: string) => ({
+      ...floods,
+      ...paired(replicated, baseline, 0),
+      notes: `baseline: ${name}; ratio by round: ${all.map((each) => round(replicated(each) / baseline(each), 2)).join(", ")}`,
+    });
     emit({
       ...floods,
       metric: `acknowledged writes, ${rule}`,
-      value: medianOf((each) => each[rule].acked, 0),
+      value: medianOf((each) => each[rule].current.acked, 0),
     });
     emit({
-      ...floods,
       metric: `writes visible in the other tab, ${rule}`,
-      ...paired(
-        (each) => each[rule].replicated,
-        ({ stock }) => stock,
-        0,
-      ),
+      ...beside(({ stock }) => stock, "stock y-webrtc, one transaction per write, no journal"),
       peer: peer("y-webrtc"),
-      notes: `baseline: stock y-webrtc, one transaction per write, no journal; ratio by round: ${ratios.join(", ")}`,
     });
+    if (baselineRoot !== undefined)
+      emit({
+        metric: `writes visible in the other tab beside an earlier build, ${rule}`,
+        ...beside((each) => must(each[rule].old, "the earlier build ran").replicated, baselineRoot),
+      });
   }
 }
 
 export async function benchReplicate(): Promise<void> {
-  const [server, pages, browser] = [
+  const [current, old, pages, browser] = [
     await startLabServer(),
+    baselineRoot === undefined ? null : await startLabServer({}, join(baselineRoot, "dist/main.js")),
     await serveBenchPages(["echo", "stock"]),
     await launch(),
   ];
   try {
     const all: Round[] = [];
-    while (all.length < rounds) all.push(await measureRound(server, pages, browser, all.length));
+    while (all.length < rounds) all.push(await measureRound({ current, old }, pages, browser, all.length));
     report(all);
   } finally {
     await browser.close();
     await pages.close();
-    await server.close();
+    await current.close();
+    await old?.close();
   }
 }
