@@ -106,7 +106,7 @@ export function readKey({ known, rules }: State, rule: MergeRule, key: string): 
 export function readContextOf({ known, rules }: State, key: string): Vector {
   const agreed = known.get(key) ?? null;
   if (agreed !== null) return agreed.covered;
-  return rules.all.reduce<Vector>((read, rule) => mergeVectors(read, rule.read?.(key) ?? {}), {});
+  return rules.all.reduce<Vector>((all, { read }) => (read ? mergeVectors(all, read(key)) : all), {});
 }
 
 /** Raises `vector` in place so that it covers `other`. */

@@ -217,7 +217,7 @@ function accept(state: State, request: WriteRequest, served: MergeRule): Result<
   }
   const held = readContextOf(state, op.key);
   const read = state.rules.all.reduce<Vector>(
-    (known, rule) => mergeVectors(known, rule.announced?.(op.key) ?? {}),
+    (known, { announced }) => (announced ? mergeVectors(known, announced(op.key)) : known),
     contextOf(held, op, request.context),
   );
   const isUnread = !covers(read, held);

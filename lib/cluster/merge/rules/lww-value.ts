@@ -13,22 +13,26 @@ type Packed = Pick<ReplicatedOp, "lww" | "lwwHlc" | "whole">;
 export function packValues(op: ReplicatedOp["op"], resultUnder: (rule: WholeRule) => WriteResult): Packed {
   if (literalValueOf(op) !== undefined) {
     // A put leaves a register, except under the rules where it resolves a counter.
-    const counters = wholeRules.flatMap((rule) => {
-      const plan = resultUnder(rule);
-      return plan.ok && plan.value?.type === "counter" ? [[rule, plan.value] as const] : [];
-    });
-    return counters.length > 0 ? { whole: Object.fromEntries(counters) } : {};
+    return packWhole(resultUnder, (plan) => plan.ok && plan.value?.type === "counter");
   }
   const [lww, hlc] = [resultUnder("lww"), resultUnder("lww-hlc")];
-  const whole = wholeRules.flatMap((rule) => {
-    const plan = resultUnder(rule);
-    return plan.ok && differs(plan, lww) ? [[rule, plan.value] as const] : [];
-  });
   return {
     ...(lww.ok && { lww: lww.value }),
     ...(hlc.ok && differs(hlc, lww) && { lwwHlc: hlc.value }),
-    ...(whole.length > 0 && { whole: Object.fromEntries(whole) }),
+    ...packWhole(resultUnder, (plan) => differs(plan, lww)),
   };
+}
+
+function packWhole(
+  resultUnder: (rule: WholeRule) => WriteResult,
+  isCarried: (plan: WriteResult) => boolean,
+): Packed {
+  let whole: Packed["whole"];
+  for (const rule of wholeRules) {
+    const plan = resultUnder(rule);
+    if (plan.ok && isCarried(plan)) whole = { ...whole, [rule]: plan.value };
+  }
+  return whole === undefined ? {} : { whole };
 }
 
 /** Compares primitives, the common case, without serialising them. */

@@ -89,6 +89,7 @@ function recordRevision(
   leaf: Leaf,
   { replaced, beside }: LeafChange,
 ): void {
+  if (replaced.length <= 1 && beside.length === 0) return;
   const { write } = leaf;
   const note = { key, merge: "revision-tree", unseen: false } as const;
   const branches = new Set(replaced.map(({ hash }) => hash));

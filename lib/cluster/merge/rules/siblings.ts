@@ -7,7 +7,7 @@ import type { TypedValue } from "../../../protocol/site/replicated-op";
 import type { Vector } from "../../../protocol/vector";
 import type { ShownValue } from "../rule-view";
 import { applyWrite, type Refusal, resolvedCounterOf } from "../typed-value";
-import { compareLwwHlc } from "../write";
+import { compareLwwHlc, hasSeen } from "../write";
 import type { Sibling } from "./dotted-map";
 import type { MergeFunctionError } from "./merge-function";
 
@@ -61,8 +61,7 @@ export function siblingIdsOf(all: readonly Sibling[]): Pick<ShownValue, "beside"
 
 /** Id of the latest live sibling, or of the latest tombstone if none is live. */
 export function versionAmong(all: readonly Sibling[]): string | null {
-  const shown = liveSiblings(all);
-  return latestOf(shown.length > 0 ? shown : all)?.write.opId ?? null;
+  return all.length === 0 ? null : all.reduce(laterSibling).write.opId;
 }
 
 /** The value a write would produce, or why it is rejected. */
@@ -72,11 +71,12 @@ export function planSibling(
   context: Vector,
   fold?: Fold,
 ): Result<TypedValue | null, Refusal> {
-  const present = liveSiblings(all);
-  const unread = present.filter(({ write }) => (context[write.stream] ?? -1) < write.seq && write.seq > 0);
-  const isFull = unread.length >= limits.maxSiblings;
+  let unread = 0;
+  for (const { value, write } of all) if (value !== null && !hasSeen(context, write)) unread += 1;
+  const isFull = unread >= limits.maxSiblings;
   const replaces = op.f === "put" || op.f === "delete";
   if (replaces && isFull) return err(tooManySiblingsError(op.key));
+  const present = liveSiblings(all);
   const folded = fold?.(all, op.key) ?? unfolded;
   if (present.length > 1 && "fault" in folded && !replaces)
     return err(unresolvedSiblingsError(op, present.length, siblingsOf(present)));
@@ -108,11 +108,10 @@ function isPresent(sibling: Sibling): sibling is LiveSibling {
   return sibling.value !== null;
 }
 
-function latestOf(all: readonly Sibling[]): Sibling | null {
-  return all.reduce<Sibling | null>(
-    (a, b) => (a !== null && compareLwwHlc(a.write, b.write) > 0 ? a : b),
-    null,
-  );
+/** A live value outranks any tombstone. */
+function laterSibling(a: Sibling, b: Sibling): Sibling {
+  if ((a.value === null) !== (b.value === null)) return a.value === null ? b : a;
+  return compareLwwHlc(a.write, b.write) > 0 ? a : b;
 }
 
 function siblingsOf(present: readonly LiveSibling[]): Json {
