@@ -26,11 +26,10 @@ type Write = { readonly [field in (typeof vectorFields)[number]]?: Vector | unde
 
 /** A short vector keeps its names, since its row would be mostly commas. */
 function pack(vector: Vector): Vector | VectorRow {
-  const entries = Object.entries(vector);
-  if (entries.length <= limits.maxSitesWithAllLinks) return vector;
+  if (Object.keys(vector).length <= limits.maxSitesWithAllLinks) return vector;
   const cells: { readonly count: number; readonly suffix: string }[] = [];
   const rest: Vector = {};
-  for (const [stream, count] of entries) {
+  for (const [stream, count] of Object.entries(vector)) {
     const [, city = "", suffix = noSuffix] = streamPattern.exec(stream) ?? [];
     const position = positions.get(city);
     if (position === undefined || cells[position] !== undefined) rest[stream] = count;
@@ -45,9 +44,13 @@ function pack(vector: Vector): Vector | VectorRow {
   return [row.join(), rest];
 }
 
-function packWrite(write: Write): Fields {
-  const packed: Fields = { ...write };
-  for (const field of vectorFields) if (write[field] !== undefined) packed[field] = pack(write[field]);
+/** Returns `write` itself if all its vectors are short. */
+function packWrite(write: Write): object {
+  let packed = write as Fields;
+  for (const field of vectorFields) {
+    const row = write[field] && pack(write[field]);
+    if (row !== write[field]) packed = { ...packed, [field]: row };
+  }
   return packed;
 }
 
