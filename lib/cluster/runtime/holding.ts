@@ -58,16 +58,19 @@ export function logEndOf(
 }
 
 function mergeStateOf(engine: EngineSnapshot, { members, cluster }: View, key: string): Partial<Holding> {
-  const { merges, seen, keys } = engine;
-  const crdt = merges.crdt?.[key] ?? 0;
-  const lww = merges.lww?.[key] ?? 0;
+  const { seen, keys } = engine;
   const stamp = cluster.merge === "lww" && engine.stamps?.find((each) => each.key === key);
   const state = {
     writes: Object.values(seen).reduce((sum, count) => sum + count, 0),
     ...(stamp && { stamp: { site: stamp.site as SiteId, wallMs: stamp.wallMs } }),
   };
   const isCounter = key === votesKey || (keys[key]?.type ?? "counter") === "counter";
-  if (!isCounter || typeof crdt !== "number" || typeof lww !== "number") return state;
+  // Reading `merges` recomputes every changed key under every rule.
+  if (!isCounter) return state;
+  const { merges } = engine;
+  const crdt = merges.crdt?.[key] ?? 0;
+  const lww = merges.lww?.[key] ?? 0;
+  if (typeof crdt !== "number" || typeof lww !== "number") return state;
   return {
     ...state,
     totals: { crdt, lww },
