@@ -23,6 +23,7 @@ import { availabilityOf, rowFiguresOf, type WhatIfRow } from "./what-if";
 /** What a page needs of a whole recording, apart from its frames. */
 export type Replay = {
   readonly name: string;
+  /** The time of the last frame, which is the first to have every event. */
   readonly endMs: number;
   readonly cities: readonly City[];
   readonly actions: readonly TimedAction[];
@@ -73,7 +74,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
     recording,
     replay: {
       name: header.lab ?? "A recorded run",
-      endMs,
+      endMs: (frameCount - 1) * everyMs,
       cities: places,
       actions,
       result: { ...availabilityOf(pod.watch, endMs), ...rowFiguresOf(pod.watch, events, endMs) },

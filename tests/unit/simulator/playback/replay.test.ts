@@ -50,6 +50,7 @@ test("a replay shows the same primary, dead sites and lost writes as the live ru
     );
   }
   expect(snapshots.at(-1)?.view.primary).not.toBe("frankfurt");
+  expect(frames.at(-1)?.atMs).toBe(found.run.replay.endMs);
   expect(result.served[8]).toBe(1);
   expect(result.served).toContain(0);
   expect(actions).toMatchObject([{ do: "crash", site: "frankfurt" }]);
