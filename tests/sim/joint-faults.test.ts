@@ -13,6 +13,10 @@ const cases = ["postgres-async", "yjs", "etcd-raft", "postgres-sync", "cassandra
   .map((each, seed) => ({ ...each, seed }));
 
 test.each([
+  // One vote of the side is saved after others have begun to fail.
+  ...cases
+    .filter(({ preset, way, side }) => preset === "postgres-sync" && way === "goes offline" && side)
+    .map((each) => ({ ...each, students: 12 })),
   ...sampleOf(cases, 5).map((each) => ({ ...each, students: 12 })),
   ...sampleOf(cases, 45).map((each) => ({ ...each, students: 30 })),
 ])("[H26] $preset with $students students: side $side $way", ({ preset, students, ...plan }) =>

@@ -44,7 +44,11 @@ function measureSide(side: SideWrites, partition: Healed, findings: Findings, ev
     ({ from, to }) => side.sites.includes(to) && !side.sites.includes(from),
   );
   const role = findRole(side, apart, findings.takeovers, evidence);
-  const waitedMs = role === "promoted" && promotion ? promotion.promotedMs - apart.fromMs : 0;
+  /** A side's sites may leave one by one, and it is not blocked while any of them still saves. */
+  const unsavedMs = (fromMs: number, untilMs: number) =>
+    untilMs -
+    own.reduce((ms, { isSaved, toMs }) => (isSaved && toMs < untilMs ? Math.max(ms, toMs) : ms), fromMs);
+  const waitedMs = role === "promoted" && promotion ? unsavedMs(apart.fromMs, promotion.promotedMs) : 0;
   const savedLate = blockedFromMs === null ? 0 : unserved.filter(({ isSaved }) => isSaved).length;
   const failed = own.filter(({ isSaved }) => !isSaved).length;
   const lost = new Set(findings.lost.map(({ op }) => op));
@@ -57,7 +61,7 @@ function measureSide(side: SideWrites, partition: Healed, findings: Findings, ev
       (each) => lost.has(each.op) && each.isSaved && !(savedLate > 0 && unserved.includes(each)),
     ).length,
     failed,
-    blockedMs: blockedFromMs === null ? waitedMs : apart.toMs - blockedFromMs,
+    blockedMs: blockedFromMs === null ? waitedMs : unsavedMs(blockedFromMs, apart.toMs),
   };
   return { service, isBlockedAtEnd: blockedFromMs !== null };
 }
