@@ -45,7 +45,11 @@ function play(text: string, writers: number, resume = false) {
     traffic: [...traffic, ...resumed],
   });
   assert(plan.ok, "the scenario is valid");
-  const { ops, metrics, config } = runPlan(plan.value, { detail: "outline", checks: [] }).report;
+  const { report, events } = runPlan(plan.value, { detail: "outline", checks: [] });
+  const { ops, metrics, config } = report;
+  const candidacies = events.filter((event) => event.kind === "role" && event.role === "candidate");
+  /** When an election was last begun. A split vote costs one more timeout. */
+  const electionMs = candidacies.findLast(({ atMs }) => atMs < durationMs)?.atMs ?? 0;
   const ackedMs = ops.flatMap(({ status, retMs }) =>
     status === "ok" ? Math.min(retMs ?? 0, durationMs) : [],
   );
@@ -60,7 +64,7 @@ function play(text: string, writers: number, resume = false) {
   );
   /** How long before the longest silence the last site's client had already stopped being served. */
   const stalledEarlyMs = silentFromMs - Math.max(0, ...lastServedMs);
-  return { config, downMs: metrics.downMs, silenceMs, stalledEarlyMs, hasRecovered };
+  return { config, downMs: metrics.downMs, silenceMs, stalledEarlyMs, hasRecovered, electionMs };
 }
 
 /** An idle site was last heard up to a heartbeat before the fault, so its timeout ends that much sooner. */
@@ -72,7 +76,10 @@ const timeoutDecides = "kafka 2 quiet | crash B | 1.5s | cut BA | 1.5s | lose-se
 /** The primary could write until its lease ends, but the only active client cannot reach it. */
 const loneClientStallsFirst = "postgres-async 4 quiet | cut DB | 8s | isolate A";
 
-test.each([...seedRange(presets.length).map(randomCase), timeoutDecides, loneClientStallsFirst])(
+/** Without writes, both sites stand for election at the heal. */
+const splitVote = "mongodb-replica-set 2 quiet | cut BA | 8s | heal";
+
+test.each([...seedRange(presets.length).map(randomCase), timeoutDecides, loneClientStallsFirst, splitVote])(
   "[H9] idle clients neither add nor hide an outage after %s",
   (text) => {
     const probed = play(text, Infinity);
@@ -81,10 +88,11 @@ test.each([...seedRange(presets.length).map(randomCase), timeoutDecides, loneCli
     const { ack, detector } = probed.config;
     const unstartedMs = ack === "semi" ? detector.timeoutMs : 0;
     for (const writers of [0, 1]) {
-      const { downMs } = play(text, writers);
+      const { downMs, electionMs } = play(text, writers);
       // An outage begins at the last acknowledgement (H8), which for a lone client is its own.
       const earlierMs = writers === 1 ? Math.min(probed.stalledEarlyMs, detector.timeoutMs) : 0;
-      expect(downMs).toBeLessThan(probed.downMs + earlierMs + toleranceMs);
+      const laterMs = Math.min(Math.max(0, electionMs - probed.electionMs), detector.timeoutMs);
+      expect(downMs).toBeLessThan(probed.downMs + earlierMs + laterMs + toleranceMs);
       // The probes' lasting outage says nothing about a run that really recovered.
       if (!probed.hasRecovered && play(text, writers, true).hasRecovered) continue;
       expect(downMs).toBeGreaterThan(probed.silenceMs - toleranceMs - heartbeatMs - unstartedMs);

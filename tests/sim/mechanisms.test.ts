@@ -327,9 +327,9 @@ test("after a change of system, a merge counts from that change and claims no to
 });
 
 test.each([
-  ["hands-on", ["heartbeats", "heartbeats", "lww-votes", "crdt-votes"]],
-  ["taster", ["logs", "lww-votes"]],
-  ["consensus", ["raft", "raft", "raft", "raft", "raft"]],
+  ["hands-on", ["heartbeats", "heartbeats", undefined, "lww-votes", "crdt-votes"]],
+  ["taster", ["timeline", "lww-votes"]],
+  ["consensus", ["raft", "raft", "raft"]],
   ["quorums", ["quorum", "quorum", "quorum-sides", "quorum"]],
 ])("each act of %s gets its diagram", (id, kinds) => {
   const lesson = must(lessonNamed(id), "the lesson");
