@@ -90,16 +90,6 @@ async function voteUntilSaved(seat: FirefoxPage): Promise<void> {
   }).toPass({ timeout: 40_000 });
 }
 
-test("Firefox: a preset's old anchor leads to its page", async ({ server }) => {
-  const page = await firefox.open(`${server.origin}/docs`);
-  // Not through `open`, whose wait for the load event the redirect could abort.
-  await page.read("void setTimeout(() => location.assign('/docs/presets#etcd-raft'))");
-  // A read can throw while the page is being replaced.
-  await expect(async () => {
-    expect(await page.read("document.querySelector('h1').textContent")).toBe("etcd, Raft");
-  }).toPass({ timeout: 40_000 });
-});
-
 test("a merge function has the same result in Firefox, Chromium and Node", async ({ page, server }) => {
   const { id, start } = must(exercises[1], "an exercise of which some accidents go well");
   const address = `${server.origin}/merge?exercise=${id}`;

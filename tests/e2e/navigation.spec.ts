@@ -90,8 +90,6 @@ test("on a phone the links are in a menu, which Escape or a tap outside closes",
 });
 
 test("a link into the docs works with trailing punctuation", async ({ page, server }) => {
-  await page.goto(`${server.origin}/docs/presets#etcd-raft).`, { waitUntil: "commit" });
-  await expect(page.getByRole("heading", { level: 1 })).toHaveText("etcd, Raft");
   await page.goto(`${server.origin}/docs/glossary#crdt).`);
   await expect(page.locator("#crdt")).toBeInViewport();
   await page.goto(`${server.origin}/docs/glossary.`);

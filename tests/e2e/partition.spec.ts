@@ -122,7 +122,7 @@ test("a reload during a partition preserves the partition, the seat and the data
   }
 });
 
-test("a vote after a reload is not labelled the first", async ({ context, server }) => {
+test("a vote after a reload is counted from the return", async ({ context, server }) => {
   const lab = await createLab(server, { preset: "yjs", sites: 2 });
   const [one, other] = await openClass(context, server, lab, 2);
   if (one === undefined || other === undefined) throw new Error("two tabs");
@@ -133,6 +133,6 @@ test("a vote after a reload is not labelled the first", async ({ context, server
   await until(other, "has the vote", ({ keys }) => keys.votes === 1);
   await one.page.reload();
   await vote(one);
-  await expect(one.page.getByRole("status")).toHaveText(/^Saved here in [\d.]+ m?s$/);
+  await expect(one.page.getByRole("status")).toContainText("Your 1st vote since you came back");
   await until(other, "has both", ({ keys }) => keys.votes === 2);
 });

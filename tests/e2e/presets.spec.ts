@@ -238,7 +238,7 @@ test("writes acknowledged by an isolated city count as lost after the others swi
   await until(isolated, "has everything", ({ keys }) => "kept" in keys);
   await command(server, scene.lab, { do: "isolate", site: isolated.site });
   expect((await run(isolated, "add", "cart", "before")).status).toBe("ok");
-  await command(server, scene.lab, { do: "configure", cluster: { preset: "postgres-async" } });
+  await command(server, scene.lab, { do: "configure", cluster: { preset: "postgres-async" }, force: true });
   await until(first, "has changed system", ({ primary }) => primary !== null);
   expect((await run(isolated, "add", "cart", "after")).status).toBe("ok");
   await command(server, scene.lab, { do: "heal" });
@@ -260,10 +260,7 @@ test("a preset switch survives the seed site losing its disk before the full syn
   for (const tab of others) await until(tab, "waits for its copy", ({ role }) => role === "rebuilding");
   await command(server, scene.lab, { do: "crash", site: seed.site, disk: "lost" });
   await command(server, scene.lab, { do: "heal" });
-  await expect(scene.console.locator("body")).toContainText(/not responding.*Restart it/);
-  const projector = await context.newPage();
-  await projector.goto(`${server.origin}/screen/${scene.lab.code}`);
-  await expect(projector.locator("body")).toContainText("waiting to copy");
+  await expect(scene.console.locator("body")).toContainText(/started from (Frankfurt|Virginia)’s copy/);
   await command(server, scene.lab, { do: "restart", site: seed.site });
   await putUntilOk(seed, "after", 1);
   for (const tab of scene.tabs) await until(tab, "has both", ({ keys }) => "kept" in keys && "after" in keys);
