@@ -55,13 +55,13 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
   const { header } = recording;
   const events = trimFinalDisconnects(inCausalOrder(recording.events));
   const places = header.sites.map(cityNamed);
-  const endMs = Math.max(1, findLastMs(events));
-  const everyMs = Math.ceil(endMs / maxFrames / stripMs) * stripMs;
-  const frameCount = Math.ceil(endMs / everyMs) + 1;
+  const lastEventMs = Math.max(1, findLastMs(events));
+  const everyMs = Math.ceil(lastEventMs / maxFrames / stripMs) * stripMs;
+  const frameCount = Math.ceil(lastEventMs / everyMs) + 1;
   const openPlayback = () => createPodPlayback(header.pod as PodId, places, header.config, events);
   // A frame costs time for every write before it, so the whole run's figures come from a playback with only one.
   const pod = openPlayback();
-  pod.advanceTo(endMs);
+  pod.advanceTo(lastEventMs);
   const framed = once(openPlayback);
   const frames: RecordedFrame[] = [];
   const actions = listFaults(pod.history);
@@ -77,7 +77,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
       endMs: (frameCount - 1) * everyMs,
       cities: places,
       actions,
-      result: { ...availabilityOf(pod.watch, endMs), ...rowFiguresOf(pod.watch, events, endMs) },
+      result: { ...availabilityOf(pod.watch, lastEventMs), ...rowFiguresOf(pod.watch, events, lastEventMs) },
     },
     frames(from = 0, to = frameCount) {
       while (frames.length < Math.min(to, frameCount)) {
@@ -87,7 +87,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
       return frames.slice(from, to);
     },
     spaceTime,
-    stops: once(() => stopsOf(pod.watch, endMs, spaceTime())),
+    stops: once(() => stopsOf(pod.watch, lastEventMs, spaceTime())),
     checked: once(() => {
       const config = settingsAfter(events, header.config);
       const run = { events, sites: [], config, authority: null, isProvisional: true };

@@ -44,11 +44,8 @@ function measureSide(side: SideWrites, partition: Healed, findings: Findings, ev
     ({ from, to }) => side.sites.includes(to) && !side.sites.includes(from),
   );
   const role = findRole(side, apart, findings.takeovers, evidence);
-  /** A side's sites may leave one by one, and it is not blocked while any of them still saves. */
-  const unsavedMs = (fromMs: number, untilMs: number) =>
-    untilMs -
-    own.reduce((ms, { isSaved, toMs }) => (isSaved && toMs < untilMs ? Math.max(ms, toMs) : ms), fromMs);
-  const waitedMs = role === "promoted" && promotion ? unsavedMs(apart.fromMs, promotion.promotedMs) : 0;
+  const waitedMs =
+    role === "promoted" && promotion ? timeSinceLastSave(own, apart.fromMs, promotion.promotedMs) : 0;
   const savedLate = blockedFromMs === null ? 0 : unserved.filter(({ isSaved }) => isSaved).length;
   const failed = own.filter(({ isSaved }) => !isSaved).length;
   const lost = new Set(findings.lost.map(({ op }) => op));
@@ -61,9 +58,15 @@ function measureSide(side: SideWrites, partition: Healed, findings: Findings, ev
       (each) => lost.has(each.op) && each.isSaved && !(savedLate > 0 && unserved.includes(each)),
     ).length,
     failed,
-    blockedMs: blockedFromMs === null ? waitedMs : unsavedMs(blockedFromMs, apart.toMs),
+    blockedMs: blockedFromMs === null ? waitedMs : timeSinceLastSave(own, blockedFromMs, apart.toMs),
   };
   return { service, isBlockedAtEnd: blockedFromMs !== null };
+}
+
+/** The part of a period after its last saved write. A side's sites may go offline one by one, while the rest still save. */
+function timeSinceLastSave(requests: readonly WriteRequest[], fromMs: number, untilMs: number): number {
+  const saved = requests.filter(({ isSaved, toMs }) => isSaved && toMs < untilMs);
+  return untilMs - saved.reduce((latestMs, { toMs }) => Math.max(latestMs, toMs), fromMs);
 }
 
 /**
