@@ -133,6 +133,8 @@ test("a vote after a reload is counted from the return", async ({ context, serve
   await until(other, "has the vote", ({ keys }) => keys.votes === 1);
   await one.page.reload();
   await vote(one);
-  await expect(one.page.getByRole("status")).toContainText("Your 1st vote since you came back");
+  await expect(one.page.getByRole("status")).toHaveText(
+    /^Saved here in [\d.]+ m?sYour 1st vote since you came back$/,
+  );
   await until(other, "has both", ({ keys }) => keys.votes === 2);
 });

@@ -258,6 +258,9 @@ test("a preset switch survives the seed site losing its disk before the full syn
   });
   await command(server, scene.lab, { do: "configure", cluster: { preset: "yjs" } });
   for (const tab of others) await until(tab, "waits for its copy", ({ role }) => role === "rebuilding");
+  const projector = await context.newPage();
+  await projector.goto(`${server.origin}/screen/${scene.lab.code}`);
+  await expect(projector.locator("body")).toContainText(/Frankfurt rebuilding.*Virginia rebuilding/);
   await command(server, scene.lab, { do: "crash", site: seed.site, disk: "lost" });
   await command(server, scene.lab, { do: "heal" });
   await expect(scene.console.locator("body")).toContainText(/started from (Frankfurt|Virginia)’s copy/);

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import { presets } from "@/lib/cluster/presets/all";
 import { assert } from "@/lib/kernel/assert";
+import { usesConsensus } from "@/lib/protocol/deciders";
 import { planOf } from "@/lib/simulator/scenario/plan";
 import { runPlan } from "@/lib/simulator/sim/run";
 import { parseCase, randomCase, settleMs, warmUpMs } from "../soak/claims/case";
@@ -47,9 +48,11 @@ function play(text: string, writers: number, resume = false) {
   assert(plan.ok, "the scenario is valid");
   const { report, events } = runPlan(plan.value, { detail: "outline", checks: [] });
   const { ops, metrics, config } = report;
-  const candidacies = events.filter((event) => event.kind === "role" && event.role === "candidate");
-  /** When an election was last begun. A split vote costs one more timeout. */
-  const electionMs = candidacies.findLast(({ atMs }) => atMs < durationMs)?.atMs ?? 0;
+  const promotion = events.findLast(
+    (event) => event.kind === "role" && event.role === "primary" && event.atMs < durationMs,
+  );
+  /** When the last leader was elected. After a split vote, that is one election timeout later. */
+  const electedMs = usesConsensus(config) ? (promotion?.atMs ?? 0) : 0;
   const ackedMs = ops.flatMap(({ status, retMs }) =>
     status === "ok" ? Math.min(retMs ?? 0, durationMs) : [],
   );
@@ -64,7 +67,7 @@ function play(text: string, writers: number, resume = false) {
   );
   /** How long before the longest silence the last site's client had already stopped being served. */
   const stalledEarlyMs = silentFromMs - Math.max(0, ...lastServedMs);
-  return { config, downMs: metrics.downMs, silenceMs, stalledEarlyMs, hasRecovered, electionMs };
+  return { config, downMs: metrics.downMs, silenceMs, stalledEarlyMs, hasRecovered, electedMs };
 }
 
 /** An idle site was last heard up to a heartbeat before the fault, so its timeout ends that much sooner. */
@@ -76,7 +79,7 @@ const timeoutDecides = "kafka 2 quiet | crash B | 1.5s | cut BA | 1.5s | lose-se
 /** The primary could write until its lease ends, but the only active client cannot reach it. */
 const loneClientStallsFirst = "postgres-async 4 quiet | cut DB | 8s | isolate A";
 
-/** Without writes, both sites stand for election at the heal. */
+/** In the idle run, both sites stand for election at the heal, and split the vote. */
 const splitVote = "mongodb-replica-set 2 quiet | cut BA | 8s | heal";
 
 test.each([...seedRange(presets.length).map(randomCase), timeoutDecides, loneClientStallsFirst, splitVote])(
@@ -88,10 +91,10 @@ test.each([...seedRange(presets.length).map(randomCase), timeoutDecides, loneCli
     const { ack, detector } = probed.config;
     const unstartedMs = ack === "semi" ? detector.timeoutMs : 0;
     for (const writers of [0, 1]) {
-      const { downMs, electionMs } = play(text, writers);
+      const { downMs, electedMs } = play(text, writers);
       // An outage begins at the last acknowledgement (H8), which for a lone client is its own.
       const earlierMs = writers === 1 ? Math.min(probed.stalledEarlyMs, detector.timeoutMs) : 0;
-      const laterMs = Math.min(Math.max(0, electionMs - probed.electionMs), detector.timeoutMs);
+      const laterMs = Math.min(Math.max(0, electedMs - probed.electedMs), detector.timeoutMs);
       expect(downMs).toBeLessThan(probed.downMs + earlierMs + laterMs + toleranceMs);
       // The probes' lasting outage says nothing about a run that really recovered.
       if (!probed.hasRecovered && play(text, writers, true).hasRecovered) continue;

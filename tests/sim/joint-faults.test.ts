@@ -12,12 +12,13 @@ const cases = ["postgres-async", "yjs", "etcd-raft", "postgres-sync", "cassandra
   )
   .map((each, seed) => ({ ...each, seed }));
 
+/** In these, one of a side's votes is saved after others have begun to fail. */
+const lateSaves = cases.filter(
+  ({ preset, way, side }) => preset === "postgres-sync" && way === "goes offline" && side !== undefined,
+);
+
 test.each([
-  // One vote of the side is saved after others have begun to fail.
-  ...cases
-    .filter(({ preset, way, side }) => preset === "postgres-sync" && way === "goes offline" && side)
-    .map((each) => ({ ...each, students: 12 })),
-  ...sampleOf(cases, 5).map((each) => ({ ...each, students: 12 })),
+  ...[...new Set([...lateSaves, ...sampleOf(cases, 5)])].map((each) => ({ ...each, students: 12 })),
   ...sampleOf(cases, 45).map((each) => ({ ...each, students: 30 })),
 ])("[H26] $preset with $students students: side $side $way", ({ preset, students, ...plan }) =>
   inOpenLab({ preset: "postgres-async", students, seating: "even" }, async (lab) => {
