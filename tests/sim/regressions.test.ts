@@ -386,3 +386,45 @@ test.each([
   const { violations, finding } = judgeScenario(swarmScenario(swarm, seed), holds);
   expect([...violations, ...finding.faults]).toEqual([]);
 });
+
+test("a re-elected leader that was holding a request keeps its earlier entries (swarm, consensus, seed 132105843)", () => {
+  const { metrics, final } = reportOf({
+    name: "the leader of the term between reached nobody",
+    seed: 132105843,
+    durationMs: 5250,
+    sites: ["mumbai", "pune", "frankfurt"],
+    cluster: { mode: "consensus", detector: { heartbeatMs: 200, timeoutMs: 800 } },
+    network: { delayMs: 50, jitterMs: 0 },
+    timeoutMs: 2000,
+    timeline: [
+      { atMs: 0, do: "op", session: "a", site: "mumbai", op: { f: "put", key: "y", value: 1 } },
+      { atMs: 2000, do: "op", session: "b", site: "frankfurt", op: { f: "put", key: "x", value: 2 } },
+      { atMs: 2000, do: "pause", site: "mumbai", forMs: 1501 },
+      { atMs: 3000, do: "op", session: "a", site: "mumbai", op: { f: "delete", key: "y" } },
+      { atMs: 3200, do: "pause", site: "frankfurt", forMs: 3001 },
+      { atMs: 4000, do: "op", session: "a", site: "mumbai", op: { f: "put", key: "y", value: 3 } },
+    ],
+  });
+  expect(final.mumbai).toMatchObject({ role: "primary", epoch: 3, keys: { x: 2, y: 3 } });
+  expect(metrics.lostWrites).toBe(0);
+});
+
+test("a site that discards its data keeps what a mode change carried over (swarm, turnover, seed 132105868)", () => {
+  const { final, roles } = reportOf({
+    name: "the primary changes before the snapshot arrives",
+    seed: 132105868,
+    durationMs: 12_150,
+    sites: ["mumbai", "pune", "frankfurt"],
+    cluster: { mode: "active-active", merge: "siblings" },
+    network: { delayMs: 160, jitterMs: 0 },
+    timeline: [
+      { atMs: 6000, do: "op", session: "a", site: "frankfurt", op: { f: "put", key: "y", value: 1 } },
+      { atMs: 7000, do: "configure", cluster: { preset: "keepalived-pair" } },
+      { atMs: 8000, do: "crash", site: "mumbai", disk: "kept" },
+      { atMs: 8000, do: "restart", site: "mumbai" },
+      { atMs: 11_000, do: "op", session: "a", site: "frankfurt", op: { f: "put", key: "y", value: 2 } },
+    ],
+  });
+  expect(roles).toContainEqual(expect.objectContaining({ site: "frankfurt", role: "rebuilding", epoch: 3 }));
+  expect(Object.values(final).map(({ keys }) => keys)).toEqual([{ y: 1 }, { y: 1 }, { y: 1 }]);
+});

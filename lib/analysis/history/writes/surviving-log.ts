@@ -68,12 +68,13 @@ export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) 
     return held.findLast((place) => place.lsn === lsn && place.epoch < epoch) ?? { epoch: epoch - 1, lsn };
   }
 
-  function onPromotion({ site, epoch, atMs }: EventOf<"role">, end: Position): void {
+  function onPromotion({ site, epoch, atMs, election }: EventOf<"role">, end: Position): void {
     const known = tenures.find((each) => each.site === site && each.epoch === epoch);
     const tenure = Object.assign(known ?? { site, epoch, atMs }, { end });
     if (known === undefined) tenures = [...tenures, tenure].sort(byStart).slice(-maxTenures);
     const start = end.epoch < epoch ? end : (starts.get(epoch) ?? inheritedBy(site, epoch));
-    if (start !== undefined && start.lsn >= (starts.get(epoch)?.lsn ?? 0)) starts.set(epoch, start);
+    // A Raft log has untraced entries and can skip a term, so its writes do not tell where the previous term ended.
+    if (election === undefined && start !== undefined && start.lsn >= (starts.get(epoch)?.lsn ?? 0)) starts.set(epoch, start);
     acting.set(site, tenure);
     for (const write of writes()) {
       // Its own log ends before this write: a crash took it before it was durable.

@@ -86,12 +86,17 @@ function startFullSync(writer: PrimaryReplica, from: SiteId, { generation }: Div
   requestFullSync(writer, from, generation);
 }
 
-/** As Redis does: drops all data at once, then resyncs. Lists the lost writes first. */
+/**
+ * As Redis does: drops all data at once, then resyncs. Lists the lost writes first. After a mode change it drops only
+ * the log's entries: the data that was carried over is in no log, so an empty log without it would pass for a valid one.
+ */
 function discardAndResync(writer: PrimaryReplica, from: SiteId, message: Diverged): void {
   const { site, log } = writer;
   noteDiscarded(site, lostWrites(writer, entriesAfterFork(writer, message)));
-  restartAt(log, origin, []);
-  site.history = [];
+  if (site.generation === site.view?.lastReset) {
+    restartAt(log, origin, []);
+    site.history = [];
+  } else rewindTo(site, log, log.base);
   startFullSync(writer, from, message);
 }
 
