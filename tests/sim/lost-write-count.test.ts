@@ -52,6 +52,7 @@ test.each([
   ["a write is acknowledged to the edge even if its student's tab has closed", 211_650],
   ["a primary that is offline may go on saving after an order to crash", 211_975],
   ["an erasure is lost to a write that arrives once its tombstone has been forgotten", 243_775],
+  ["an erasure is lost if restarted sites take back the value that it emptied", 132105345],
 ])("%s (seed %i)", async (_, seed) => {
   expect((await judgeSeed(seed)).finding.faults).toEqual([]);
 });

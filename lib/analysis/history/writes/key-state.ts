@@ -44,18 +44,8 @@ export function inferKeyState(keyWrites: readonly Write[], children = childrenIn
     // so replaced them all.
     return isStanding && (write.era?.rule !== "siblings" || readerOf(write, keyWrites) === undefined);
   });
-  const ops = heads
-    .filter((head) => !heads.some((other) => passedTombstone(other, head)))
-    .map(({ op }) => op);
+  const ops = heads.map(({ op }) => op);
   return { version: ops.at(-1) ?? null, value: undefined, beside: ops };
-}
-
-/** A restarted site has forgotten the tombstones that it collected, so it traces no conflict when a value takes the key. */
-function passedTombstone(value: Write, removal: Write): boolean {
-  const { era, f, holders } = removal;
-  if (!canEmpty(f) || canEmpty(value.f) || era !== value.era || !era?.rule.startsWith("lww")) return false;
-  const hasMet = holders.size > 0 && [...holders].every((site) => value.holders.has(site));
-  return hasMet && !isFieldRegisterWrite(era.rule, value.f) && !value.lostTo.has(removal.op);
 }
 
 /** A write that only absent sites have does not count against one that the rest of the cluster has. */

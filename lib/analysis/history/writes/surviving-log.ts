@@ -74,7 +74,8 @@ export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) 
     if (known === undefined) tenures = [...tenures, tenure].sort(byStart).slice(-maxTenures);
     const start = end.epoch < epoch ? end : (starts.get(epoch) ?? inheritedBy(site, epoch));
     // A Raft log has untraced entries and can skip a term, so its writes do not tell where the previous term ended.
-    if (election === undefined && start !== undefined && start.lsn >= (starts.get(epoch)?.lsn ?? 0)) starts.set(epoch, start);
+    if (election === undefined && start !== undefined && start.lsn >= (starts.get(epoch)?.lsn ?? 0))
+      starts.set(epoch, start);
     acting.set(site, tenure);
     for (const write of writes()) {
       // Its own log ends before this write: a crash took it before it was durable.
