@@ -72,13 +72,12 @@ export function createBroadcast(options: {
   readonly lab: LabCode;
   readonly clock: ServerClock;
   readonly control: ControlPlane;
-  readonly isClass: boolean;
   readonly pods: () => readonly Pod[];
   /** The lab at this moment, for each reader. */
   readonly snapshots: () => Snapshots;
   readonly onError: (error: unknown) => void;
 }): Broadcast {
-  const { lab, clock, control, isClass, onError } = options;
+  const { lab, clock, control, onError } = options;
   const consoles = createSubscriberGroup(control, consolesRoom(lab), ({ teacher }) => teacher());
   const screens = createSubscriberGroup(control, screensRoom(lab), ({ room }) => withoutTeacherData(room()));
   const seats = new Map<string, SubscriberGroup>();
@@ -111,20 +110,22 @@ export function createBroadcast(options: {
 
   function updateOperators(): void {
     show([consoles, screens]);
-    sendTimeline("operators", () => [consoles]);
+    sendTimeline("operators", () => (consoles.hasSubscribers() ? [consoles.room] : []));
   }
 
   function updateSeats(): void {
     show([...seats.values()]);
-    sendTimeline("seats", (pod) => [true, false].map((isPhone) => seatGroup(isClass ? null : pod, isPhone)));
+    // Only a site's page lists the timeline, and most of a hall are clients.
+    sendTimeline("seats", ({ connections }) =>
+      connections.all().flatMap(({ sockets }) => sockets.control?.id ?? []),
+    );
   }
 
-  function sendTimeline(audience: Audience, findRooms: (pod: PodId) => readonly SubscriberGroup[]): void {
-    for (const { id, timeline } of options.pods()) {
-      const events = timeline.take(audience);
-      const rooms = findRooms(id).filter((each) => each.hasSubscribers());
-      if (events.length === 0 || rooms.length === 0) continue;
-      control.to(rooms.map(({ room }) => room)).emit("timeline", { pod: id, events });
+  function sendTimeline(audience: Audience, findRooms: (pod: Pod) => string[]): void {
+    for (const pod of options.pods()) {
+      const events = pod.timeline.take(audience);
+      const rooms = events.length > 0 ? findRooms(pod) : [];
+      if (rooms.length > 0) control.to(rooms).emit("timeline", { pod: pod.id, events });
     }
   }
 

@@ -125,7 +125,6 @@ export async function openLab(given: LabOptions): Promise<Lab> {
     lab: code,
     clock,
     control,
-    isClass,
     pods: allPods,
     snapshots,
     onError,

@@ -12,14 +12,17 @@ import type { ReplicaState } from "./state";
 type HealSchedule = {
   /** A peer has asked for this site's own writes. */
   readonly onRequest: (peer: SiteId, seen: Vector) => void;
-  /** When the authors before this site have sent their own writes. */
-  readonly answerAt: () => number;
+  /** When the air has had time for the authors before this site, for what it has sent, and for `writes` more. */
+  readonly answerAt: (writes: number) => number;
+  readonly onSent: (writes: number) => void;
   /** When the sites before this one have fetched the rest, counting from the authors' last answer. */
   readonly askAt: (answeredAt: number | null) => number;
 };
 
 /** The air time allowed for one write to one site. At about 150 bytes, a heal then takes 3 Mbit/s. */
 const writeMs = 0.4;
+/** The same for one request, which is as long as a write, and is acknowledged. */
+const requestMs = 2 * writeMs;
 /** How long an author waits for more requests. It covers one of the relay's rounds. */
 export const collectMs = 50;
 
@@ -28,19 +31,25 @@ export function createHealSchedule(site: Site, replica: ReplicaState): HealSched
   /** What this site had as the heal began. Peers that do not ask were on its side, and so had the same. */
   let ours: Vector = {};
   let startMono = Number.NEGATIVE_INFINITY;
+  let sent = 0;
   const members = () => site.view?.members ?? [];
   const earlier = () => members().slice(0, members().indexOf(site.identity.site));
 
-  /** The air time of the writes of `authors` that `readers` lack. */
-  function airMs(authors: readonly SiteId[], readers: readonly SiteId[]): number {
-    let writes = 0;
-    for (const [stream, count] of Object.entries([...requests.values()].reduce(mergeVectors, ours)))
-      if (authors.includes(authorOf(stream)))
-        for (const reader of readers) writes += count - ((requests.get(reader) ?? ours)[stream] ?? 0);
-    return writes * writeMs;
+  /** For each stream of `authors` and each of `readers`, the number of writes that the reader lacks. */
+  function gapsOf(authors: readonly SiteId[], readers: readonly SiteId[]): readonly number[] {
+    return Object.entries([...requests.values()].reduce(mergeVectors, ours))
+      .filter(([stream]) => authors.includes(authorOf(stream)))
+      .flatMap(([stream, count]) =>
+        readers.map((reader) => count - ((requests.get(reader) ?? ours)[stream] ?? 0)),
+      );
   }
 
-  const endAt = () => startMono + collectMs + airMs(members(), members());
+  const airMs = (authors: readonly SiteId[], readers: readonly SiteId[]) =>
+    gapsOf(authors, readers).reduce((sum, writes) => sum + writes, 0) * writeMs;
+  /** The requests come first. A site hears only those for itself, so it counts one for each gap. */
+  const firstTurnAt = () =>
+    startMono + collectMs + gapsOf(members(), members()).filter((writes) => writes > 0).length * requestMs;
+  const endAt = () => firstTurnAt() + airMs(members(), members());
 
   return {
     onRequest(peer, seen) {
@@ -48,10 +57,14 @@ export function createHealSchedule(site: Site, replica: ReplicaState): HealSched
         requests.clear();
         ours = replica.store.seen();
         startMono = site.now.mono;
+        sent = 0;
       }
       requests.set(peer, seen);
     },
-    answerAt: () => startMono + collectMs + airMs(earlier(), members()),
+    answerAt: (writes) => firstTurnAt() + airMs(earlier(), members()) + (sent + writes) * writeMs,
+    onSent(writes) {
+      sent += writes;
+    },
     askAt: (answeredAt) => (answeredAt ?? endAt()) + airMs(members(), earlier()),
   };
 }

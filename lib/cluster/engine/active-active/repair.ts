@@ -52,7 +52,8 @@ export function createRepair(
   const requestedMono = new Map<SiteId, number>();
   const copiedMono = new Map<SiteId, number>();
   const authorsToAsk = new Set<SiteId>();
-  const shares = new Map<SiteId, readonly LoggedOp[] | null>();
+  /** The batches of its own writes that this site has yet to send to each peer. */
+  const shares = new Map<SiteId, readonly SiteMessageOf<"ops">[]>();
   const partners = createPartners(site);
   const heal = createHeal(site, replica);
   const schedule = createHealSchedule(site, replica);
@@ -113,7 +114,7 @@ export function createRepair(
 
   function answerAsAuthor(peer: SiteId, seen: Vector): void {
     schedule.onRequest(peer, seen);
-    shares.set(peer, authorsShare(site.identity.site, replica.store.missingFor(seen)));
+    shares.set(peer, toMessages(authorsShare(site.identity.site, replica.store.missingFor(seen))));
     flushAfter(collectMs);
   }
 
@@ -126,20 +127,26 @@ export function createRepair(
   function flush(): void {
     for (const author of authorsToAsk) sendDigest(author, "own");
     authorsToAsk.clear();
-    const hasWrites = [...shares.values()].some((share) => share?.length);
-    const waitMs = isPaced() && hasWrites ? schedule.answerAt() - site.now.mono : 0;
-    if (waitMs > 0) setTimer(site, "ship", Math.ceil(waitMs));
-    else sendShares();
+    while (shares.size > 0) {
+      const writes = [...shares.values()].reduce((sum, [next]) => sum + (next?.ops.length ?? 0), 0);
+      const waitMs = isPaced() && writes > 0 ? schedule.answerAt(writes) - site.now.mono : 0;
+      if (waitMs > 0) {
+        setTimer(site, "ship", Math.ceil(waitMs));
+        return;
+      }
+      sendNextBatches();
+      schedule.onSent(writes);
+    }
   }
 
-  function sendShares(): void {
-    const sorted = [...shares].sort(([, a], [, b]) => (a?.length ?? 0) - (b?.length ?? 0));
-    shares.clear();
-    const answers = sorted.flatMap(([peer, share]) =>
-      toMessages(share).map((message) => ({ peer, message })),
-    );
-    answers.sort((a, b) => b.message.remaining - a.message.remaining);
-    for (const { peer, message } of answers) sendDurable(peer, message, "stream");
+  /** Peers that lack the same writes are sent them in a row. */
+  function sendNextBatches(): void {
+    const firstSeqOf = ([next]: readonly SiteMessageOf<"ops">[]) => next?.ops[0]?.seq ?? 0;
+    for (const [peer, [next, ...rest]] of [...shares].sort(([, a], [, b]) => firstSeqOf(b) - firstSeqOf(a))) {
+      if (next !== undefined) sendDurable(peer, next, "stream");
+      if (rest.length > 0) shares.set(peer, rest);
+      else shares.delete(peer);
+    }
   }
 
   /** An empty batch tells the peer to stop waiting for this author. */

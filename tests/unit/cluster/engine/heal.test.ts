@@ -48,7 +48,7 @@ test.each([6, 16])("[M27] %i sites get each missing write at once, and only from
   pod.advance(2000);
   pod.partition(...sites.slice(0, half).map((site) => [site]));
   for (const site of sites) pod.op(site, vote);
-  const sent = heal(pod, count > 12 ? 150 : 10);
+  const sent = heal(pod, count > 12 ? 300 : 10);
   expectVotes(pod, sites, count);
   expect(sent).toHaveLength(half * (count - 1) + half * half);
   expect(sent.filter(({ from, origin }) => from !== origin)).toEqual([]);
@@ -88,7 +88,7 @@ test("[M27] in a large pod an author sends equal answers in a row", () => {
   pod.op("site-0", vote);
   pod.deliver();
   const before = pod.sent.length;
-  heal(pod, 70);
+  heal(pod, 120);
   const sizes = pod.sent
     .slice(before)
     .flatMap(({ message }) => (message.type === "ops" ? message.ops.length : []));
@@ -98,7 +98,7 @@ test("[M27] in a large pod an author sends equal answers in a row", () => {
 test("[M27] in a large pod each batch of a long answer goes to every peer before the next", () => {
   const pod = withFirstCutOff(sitesOf(13));
   for (let n = 0; n < 8; n += 1) pod.op("site-0", { f: "put", key: `key-${n}`, value: "x".repeat(3_000) });
-  heal(pod, 70);
+  heal(pod, 120);
   const order = pod.sent.flatMap(({ message }) => (message.type === "ops" ? (message.remaining ?? []) : []));
   expect(order[0]).toBeGreaterThan(0);
   expect(order).toEqual(order.toSorted((a, b) => b - a));
@@ -176,4 +176,16 @@ test.each(seeds)("[M27] survivors converge on a lossy network when authors never
   const survivors = sites.map(pod.snapshot);
   expect(new Set(survivors.map(({ dataDigest }) => dataDigest)).size).toBe(1);
   for (const { seen } of survivors) expect(sites.map((site) => seen[site])).toEqual(sites.map(() => 3));
+});
+
+test("[M28] an author with a long backlog spreads it over its turn", () => {
+  const sites = sitesOf(16);
+  const pod = withFirstCutOff(sites);
+  for (let n = 0; n < 250; n += 1) pod.op("site-0", vote);
+  pod.deliver();
+  pod.heal();
+  const slots = Array.from({ length: 8 }, () => writesDuring(pod, () => pod.advance(250)).length);
+  expectVotes(pod, sites, 250);
+  expect(slots.reduce((sum, count) => sum + count)).toBe(15 * 250);
+  expect(Math.max(...slots)).toBeLessThan((15 * 250) / 3);
 });
