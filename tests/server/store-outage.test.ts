@@ -4,9 +4,11 @@ import { ConsoleStatus } from "@/app/(class)/console/_components/console-status"
 import { summaryOf } from "@/lib/analysis/watch/experiments/summary";
 import { must } from "@/lib/kernel/assert";
 import { cityOf } from "@/lib/protocol/format";
+import { describeInconclusive } from "@/lib/teaching/lesson/inconclusive";
 import { runCommand } from "@/server/lab/commands";
 import { textOf } from "../soak/class/pages";
 import { diskFull } from "../soak/class/server";
+import { askedTo, inActOf, resultOf } from "./in-act";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
 const cluster = { preset: "postgres-async", students: 3 };
@@ -62,4 +64,17 @@ test("a failover that waited for a full disk is not timed, or blamed on the hear
     expect(headline[0]).toBe("Frankfurt took over from Mumbai.");
     expect(detail).toMatch(/^The promotion had to wait, because the lab server could not write to its disk/);
     expect(experiment.mechanisms.map(({ kind }) => kind)).not.toContain("heartbeats");
+  }));
+
+test("an act that a full disk disturbs marks nobody, and names the disk", () =>
+  inActOf("hands-on", "primary-offline", async (room) => {
+    await room.press({ do: "next" });
+    const primary = await askedTo(room, "isolate");
+    primary.setOffline(true);
+    room.server.inject({ kind: "store outage", forMs: 12_000 });
+    const { verdict, waits } = await resultOf(room);
+    expect(verdict.truth).toBeNull();
+    expect(describeInconclusive(must(verdict.inconclusive, "a reason"), waits)).toBe(
+      "The lab server could not write to its disk during the experiment.",
+    );
   }));

@@ -7,9 +7,8 @@ import type { FigureName } from "@/lib/protocol/lab/figures";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { describeRecovery } from "@/lib/protocol/lab/recovery";
 import { notMeasured } from "@/lib/protocol/lab/result/parts";
-import { describeInconclusive } from "@/lib/teaching/lesson/inconclusive";
+import { describeInconclusive, describeInterruption } from "@/lib/teaching/lesson/inconclusive";
 import type { NameOf } from "../site/names";
-import { blackoutText } from "../site/outage-reason";
 import { verdictOf } from "./attempts";
 import { figureTable } from "./figures/all";
 import type { FigureValue } from "./figures/figure";
@@ -78,7 +77,7 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
   const { skippedFault, decidedByLab, refusal, shortfall } = result.notes;
   const { lost, lostWithBots, mayHaveSaved, undelivered } = result.writes;
   const { unknownWrites } = result.requests;
-  const { wasInterrupted } = result.waits;
+  const { waits } = result;
   const naps = result.primaryChanges?.unplanned ?? [];
   const moves = listOf(
     naps.slice(0, maxNamed).map(({ from, to }) => `from ${nameOf(from)} to ${nameOf(to)}`),
@@ -92,11 +91,11 @@ function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {
     skippedFault && `The act ended before the step in which ${skippedFault}.`,
     decidedByLab.length > 0 &&
       `The lab ${listOf(decidedByLab.map((verb) => labActions[verb]))} in place of a student.`,
-    refusal ?? (inconclusive && !skippedFault && describeInconclusive(inconclusive, wasInterrupted)),
+    refusal ?? (inconclusive && !skippedFault && describeInconclusive(inconclusive, waits)),
     result.recovery && describeRecovery(result.recovery, nameOf),
     lostWithBots && describeBotLosses(lostWithBots),
     shortfall && `This run had ${formatCount(shortfall.sites, "site")} instead of ${shortfall.planned}.`,
-    naps.length > 0 && wasInterrupted && inconclusive !== "disturbed" && blackoutText,
+    naps.length > 0 && waits.wasInterrupted && inconclusive !== "disturbed" && describeInterruption(waits),
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,
     naps.length > 1 &&
       `There were ${naps.length} unplanned failovers, ${naps.length > maxNamed ? "including " : ""}${moves}.`,

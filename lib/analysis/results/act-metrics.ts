@@ -130,7 +130,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       lastClientMs: evidence.rerouting.read(endMs, failover?.to ?? primary)?.ms ?? null,
       writeP50Ms,
       latencies: [],
-      wasInterrupted: wasInterrupted(evidence),
+      ...interruptionOf(evidence),
     },
     readings: readingsOf(evidence, lost, apart, foreground.saved > 0),
     ...(outage && {
@@ -218,13 +218,19 @@ export function lostByOperatorAt(site: string, { judge, changes }: ActEvidence):
     .filter(({ holders, formerHolders }) => holders.has(site) || formerHolders.includes(site)).length;
 }
 
-function wasInterrupted({ changes, outage, wait, history, endMs }: ActEvidence): boolean {
+function interruptionOf({ changes, outage, wait, history, endMs }: ActEvidence) {
   // A server that missed the outage saw only the fault, and that its clients waited once it was back.
   const down = outage
     ? { fromMs: outage.lastOkMs, toMs: outage.firstOkMs ?? endMs }
     : wait && { fromMs: conditionAt(history.conditions(), wait.fromMs).atMs, toMs: wait.toMs };
   const isInOutage = down !== null && history.wasInterrupted(down.fromMs, down.toMs);
-  return isInOutage || changes.some((change) => change.wasInterrupted);
+  const waitedForStore =
+    (down !== null && history.wasStoreDown(down.fromMs, down.toMs)) ||
+    changes.some((change) => change.waitedForStore);
+  return {
+    wasInterrupted: isInOutage || changes.some((change) => change.wasInterrupted),
+    ...(waitedForStore && { waitedForStore }),
+  };
 }
 
 /** The class's own count comes first, but a class that happened to miss the fault must not hide its effect. */

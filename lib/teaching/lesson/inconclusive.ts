@@ -1,4 +1,5 @@
 import type { Inconclusive } from "../../protocol/lab/inconclusive";
+import type { Waits } from "../../protocol/lab/result/clients";
 
 const explanations: Readonly<Record<Inconclusive, string>> = {
   "cut-short": "That was too short to be sure of the usual outcome.",
@@ -13,9 +14,12 @@ const explanations: Readonly<Record<Inconclusive, string>> = {
   unexpected: "This is not the usual outcome of this experiment.",
 };
 
+export function describeInterruption({ waitedForStore }: Waits): string {
+  const what = waitedForStore ? "could not write to its disk" : "lost contact with the class";
+  return `The lab server ${what} during the experiment.`;
+}
+
 /** Tells the class why no answer is marked. */
-export function describeInconclusive(reason: Inconclusive, wasInterrupted = false): string {
-  if (reason === "disturbed" && wasInterrupted)
-    return "The lab server lost contact with the class during the experiment.";
-  return explanations[reason];
+export function describeInconclusive(reason: Inconclusive, waits?: Waits): string {
+  return reason === "disturbed" && waits?.wasInterrupted ? describeInterruption(waits) : explanations[reason];
 }

@@ -9,7 +9,7 @@ import { shownAct } from "./scene";
 function describeUnmarked({ result }: ActSnapshot): string | null {
   return result?.verdict.inconclusive == null
     ? null
-    : `No answer is marked. ${describeInconclusive(result.verdict.inconclusive, result.waits.wasInterrupted)}`;
+    : `No answer is marked. ${describeInconclusive(result.verdict.inconclusive, result.waits)}`;
 }
 
 /** Feedback on the student's prediction once the result is revealed; null if there is none. */

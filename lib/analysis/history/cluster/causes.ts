@@ -4,7 +4,6 @@ import { componentsOf } from "../../../cluster/faults/sides";
 import type { EventOf } from "../../../cluster/trace/outcomes";
 import type { Recovery } from "../../../protocol/lab/recovery";
 import type { TraceEvent } from "../../../protocol/trace";
-import type { Interval } from "../interval";
 import type { Condition } from "./conditions";
 import {
   areSevered,
@@ -48,7 +47,7 @@ type Records = {
   readonly blackouts: readonly Blackout[];
   /** When the lab server stopped before each restart. */
   readonly stops: readonly number[];
-  readonly storeOutages: readonly Interval[];
+  readonly wasStoreDown: (fromMs: number, toMs: number) => boolean;
   readonly recoveries: readonly TracedRecovery[];
   readonly conditions: readonly Condition[];
   readonly views: readonly EventOf<"view">[];
@@ -115,11 +114,7 @@ export function explainChanges(
     return {
       ...change,
       serverCause,
-      waitedForStore:
-        handover !== undefined &&
-        records.storeOutages.some(
-          ({ fromMs, toMs }) => fromMs < decidedMs && toMs >= (failure?.atMs ?? deposedMs),
-        ),
+      waitedForStore: handover !== undefined && records.wasStoreDown(failure?.atMs ?? deposedMs, decidedMs),
       recovery,
       kind: kindOf(change, conditions, isAway),
       cause,

@@ -186,6 +186,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     reports,
     jointFaults: { all: jointFaults.all, current: jointFaults.current },
     wasInterrupted,
+    wasStoreDown: reports.wasStoreDown,
     views: (): readonly EventOf<"view">[] => views,
     /** When each tab was told to reload after an upgrade of the lab server. */
     upgrades: (): readonly Upgrade[] => upgrades,
@@ -219,7 +220,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
         wasInterrupted,
         blackouts: reports.blackouts,
         stops: reports.stops,
-        storeOutages: reports.storeOutages,
+        wasStoreDown: reports.wasStoreDown,
         recoveries: recoveries(),
       };
       explained ??= explainChanges(succession(), records);

@@ -15,6 +15,9 @@ export type Blackout = Interval & { readonly away: readonly string[] };
 
 const maxKept = 2_000;
 
+const overlapsAnyOf = (outages: readonly Interval[]) => (fromMs: number, toMs: number) =>
+  outages.some((each) => each.fromMs < toMs && each.toMs >= fromMs);
+
 export function createServerReports() {
   const readings: AvailabilityPeriod[] = [];
   const serverOutages: Interval[] = [];
@@ -41,8 +44,9 @@ export function createServerReports() {
     readings: readings as readonly AvailabilityPeriod[],
     /** In a class, a student can write at any site that accepts writes. */
     isClass: () => isClass,
-    wasServerDown: (fromMs: number, toMs: number) =>
-      serverOutages.some((each) => each.fromMs < toMs && each.toMs >= fromMs),
+    wasServerDown: overlapsAnyOf(serverOutages),
+    /** True if the coordinator was waiting for its store for part of this time. */
+    wasStoreDown: overlapsAnyOf(storeOutages),
     /** When the lab server last stopped before a restart, or minus infinity. */
     stoppedMs: () => stops.at(-1) ?? -Infinity,
     /** From each such stop until the restarted server's first reading. */
@@ -54,7 +58,5 @@ export function createServerReports() {
     stops: stops as readonly number[],
     blackouts: blackouts as readonly Blackout[],
     serverOutages: serverOutages as readonly Interval[],
-    /** Those in which the coordinator was waiting for its store. */
-    storeOutages: storeOutages as readonly Interval[],
   };
 }

@@ -37,7 +37,10 @@ export const waitsSchema = z.object({
   latencies: z.array(cityLatencySchema),
   /** The lab server was down, or the room was empty, during the failover or the outage. */
   wasInterrupted: z.boolean(),
+  /** It was interrupted because the lab server could not store its state, as when the disk is full. */
+  waitedForStore: z.optional(z.literal(true)),
 });
+export type Waits = z.infer<typeof waitsSchema>;
 
 /** The measures of the same names. They are judged request by request, so no other part implies them. */
 export const readingsSchema = z.object({
