@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { type Browser, expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { gotoHydrated, pressNext, showTakeaway, siteOf } from "./tabs";
+import { gotoHydrated, pressNext, pressNextUntil, showTakeaway, siteOf } from "./tabs";
 
 const simulationWait = { timeout: 120_000 };
 const title = "Who leads our café?";
@@ -54,6 +54,7 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   const code = /console\/(\w+)/.exec(page.url())?.[1];
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(title);
   const seats = await openStudentPages(browser, `${server.origin}/lab/${code}`, 4);
+  await pressNextUntil(page, "Start act 1");
   await page.getByRole("button", { name: /^Add \d+ bots/ }).click();
   // The bots must join the act even if Next is pressed immediately.
   await pressNext(page);

@@ -177,11 +177,14 @@ export function onFenced(turn: Turn, stopped: NonNullable<PodState["stopped"]>):
   note(turn, `${cityOf(stopped.site)} is confirmed to be powered off.`);
 }
 
-/** True once the former primary is fenced, has released its lease, or has applied the view that demoted it. */
-function isStopped(pod: PodState, { primary, incarnation }: Incumbent): boolean {
+/**
+ * True once the former primary is fenced, has released its lease, or has applied the view that demoted it. One whose
+ * disk is lost or given up may never answer again, so that stands in for the proof.
+ */
+function isStopped(pod: PodState, { primary, incarnation, diskLost }: Incumbent): boolean {
   const { stopped, vacatedNumber } = pod;
   const member = memberOf(pod, primary);
   const isProven = stopped?.site === primary && stopped.incarnation === incarnation;
   const isSame = member.incarnation === incarnation;
-  return isProven || (isSame && (member.left || hasAppliedView(member, vacatedNumber)));
+  return diskLost || isProven || (isSame && (member.left || hasAppliedView(member, vacatedNumber)));
 }

@@ -100,10 +100,17 @@ function promisedWrites(ending: Ending, ledger: Ledger): readonly Write[] {
   const durabilities = [...clusters].map(durabilityOf);
   const hasNewDisk = disks.hasLateDisk || disks.lost.size > 0;
   if (isOverridden || (hasNewDisk && durabilities.includes("replicated-if-intact"))) return [];
+  // Under quorums, a site hands over the keys that a change of system takes from it, and drops its copy.
+  const hasAlwaysOwned = (site: SiteId, key: string) =>
+    [...clusters].every((cluster) =>
+      ownersOf(key, { ...ending, view: { ...ending.view, cluster } }).some((owner) => owner.site === site),
+    );
   return ledger.writes.filter(
     ({ id, op, status }) =>
       status === "ok" &&
-      ownersOf(op.key, ending).some(({ site }) => disks.surviving.get(site)?.has(id)) &&
+      ownersOf(op.key, ending).some(
+        ({ site }) => disks.surviving.get(site)?.has(id) && hasAlwaysOwned(site, op.key),
+      ) &&
       (durabilities.every((each) => each === "acknowledged") || disks.replicated.has(id)),
   );
 }

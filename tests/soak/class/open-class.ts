@@ -144,7 +144,9 @@ async function fillVacancies(room: OpenClass, dice: Dice): Promise<void> {
   const { seats } = must(room.server.process(), "the server is running").lab.state();
   const vacant = room.phones.filter(
     ({ site, proof, isGone }) =>
-      isGone() && members.includes(site) && seats.some((seat) => seat.seatId === proof.seatId && !seat.isBot),
+      isGone() &&
+      members.includes(site) &&
+      seats.some((seat) => seat.seatId === proof.seatId && seat.site === site && !seat.isBot),
   );
   for (const phone of vacant.slice(members.length < 3 ? 0 : 1)) await replaceStudent(room, phone, dice);
 }

@@ -213,6 +213,16 @@ test("[C89] promotion waits for fencing, which is retried every second", () => {
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "pune" });
 });
 
+test("[C89] a primary that has been given up no longer blocks the failover", () => {
+  const pod = runningPod({ fencing: ["epoch", "stonith"] });
+  pod.life("mumbai").cut = true;
+  pod.run(20_000);
+  expect(pod.view().primary).toBeNull();
+  pod.forget("mumbai");
+  pod.run(1_000);
+  expect(pod.view()).toMatchObject({ epoch: 2, primary: "pune" });
+});
+
 test("[C89] a switchover needs no fencing", () => {
   const pod = runningPod({ fencing: ["lease-request", "epoch", "stonith"] });
   pod.promote("delhi");
@@ -250,9 +260,7 @@ test("a managed provider notices a lost disk no sooner than a silent site", () =
   expect(pod.view().primary).toBeNull();
   expect(pod.fences()).toEqual([]);
   expect(pod.snapshot().waitingFor).toContain("to confirm that Mumbai has failed");
-  pod.run(500);
-  pod.fenced("mumbai", 1);
-  pod.run(100);
+  pod.run(600);
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "pune" });
   expect(promotedAt(pod)).toBeGreaterThanOrEqual(lostMs + 3000);
 });
