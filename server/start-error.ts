@@ -39,19 +39,27 @@ export function isStoreError(error: unknown): boolean {
 
 /** A storage error message for pages, without server paths. Null for other errors. */
 export function publicStoreMessage(error: unknown): string | null {
-  return describeStoreError(error, "this was not stored");
+  return describeStoreError(error, "the request was refused and not stored");
 }
 
-/** The same for the console, for as long as the error lasts. */
+/** The same for a command that had already begun. */
+export function describeUnstoredCommand(error: unknown): string | null {
+  return describeStoreError(error, "the command is not stored yet, although it may have taken effect");
+}
+
+/** The same for the console and `/readyz`, for as long as the error lasts. */
 export function describeStoreOutage(error: unknown): string | null {
-  return describeStoreError(error, "commands and new students are refused, and failovers may wait");
+  return describeStoreError(
+    error,
+    "commands are refused, students cannot join or return, and failovers and results may wait",
+  );
 }
 
 function describeStoreError(error: unknown, effect: string): string | null {
   if (!isStoreError(error)) return null;
   const code = codeOf(error);
   if (code === "SQLITE_FULL" || code === "ENOSPC")
-    return `The server's disk is full, so ${effect}. Labs will resume automatically once the administrator frees some space.`;
+    return `The server's disk is full, so ${effect}. The lab resumes by itself once there is space again.`;
   if (code === "DATA_GONE")
     return `The server's data folder was deleted or moved, so ${effect}. The administrator must put it back or restart the server.`;
   if (isDamaged(code))

@@ -3,7 +3,7 @@ import type { Config } from "../config";
 import type { HostPolicy } from "../host-policy";
 import type { Metrics } from "../metrics";
 import type { RateLimits } from "../rate-limits";
-import { publicStoreMessage } from "../start-error";
+import { describeStoreOutage } from "../start-error";
 import type { LabStore } from "../store/lab-store";
 import { sendError, sendJson } from "./respond";
 import type { Route } from "./router";
@@ -90,7 +90,7 @@ export function createStoreProbe(store: Pick<LabStore, "check">, now: () => numb
     probedAt = now();
     cached = store.check().then(
       () => null,
-      (error: unknown) => publicStoreMessage(error) ?? "The labs cannot be stored.",
+      (error: unknown) => describeStoreOutage(error) ?? "The labs cannot be stored.",
     );
     return cached;
   };

@@ -46,11 +46,11 @@ export async function readJson(
   if (bytes === 0) return ok({});
   try {
     // Unlike `toString`, this drops the byte order mark that Windows editors add.
-    const body: unknown = JSON.parse(new TextDecoder().decode(Buffer.concat(chunks)));
+    const body: unknown = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(Buffer.concat(chunks)));
     return nestsDeeper(body, limits.messageDepth)
       ? err(apiError("BAD_REQUEST", `The body nests deeper than ${limits.messageDepth} levels.`))
       : ok(body);
   } catch {
-    return err(apiError("BAD_REQUEST", "The body is not JSON."));
+    return err(apiError("BAD_REQUEST", "The body is not JSON in UTF-8."));
   }
 }

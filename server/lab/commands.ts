@@ -18,10 +18,12 @@ import { votesRefusalOf } from "../../lib/protocol/lab/votes";
 import type { CommandDone } from "../../lib/protocol/lab/wire";
 import { homeProblem } from "../../lib/simulator/scenario/plan";
 import { citiesWantedBy } from "../../lib/teaching/lesson/formation";
+import { apiError } from "../api-error";
 import { formatProblem } from "../catalogue";
 import { pushFaults } from "../pod/connections";
 import { faultsForTabs } from "../pod/fault-control";
 import type { Pod } from "../pod/pod";
+import { describeUnstoredCommand } from "../start-error";
 import { refusalOfCommand } from "../visitor-budget";
 import { findStudent } from "./find-student";
 import type { Lab } from "./lab";
@@ -50,13 +52,24 @@ export async function runCommand(lab: Lab, body: unknown): Promise<Result<Comman
   const { verb, pods } = command.value;
   const refusal = refusalOfCommand(lab, verb);
   if (refusal !== null) return err(refusal);
-  const [, answer] = await Promise.all([
+  const answer = await Promise.all([
     showText(lab, teachersTextIn(verb, lab.state()).map(textId)),
     pods === null ? runForClass(lab, verb) : runForPods(lab, pods, verb),
-  ]);
+  ]).then(
+    ([, done]) => done,
+    (error: unknown) => answerUnstored(lab, error),
+  );
   if (!answer.ok) return answer;
   lab.broadcastNow();
   return ok({ tookMs: Math.round(performance.now() - startedAt), follows: null, ...answer.value });
+}
+
+/** The store failed after it had been checked, so this is no refusal: events take effect before they are stored. */
+function answerUnstored(lab: Lab, error: unknown): Result<never, ApiError> {
+  const message = describeUnstoredCommand(error);
+  if (message === null) throw error;
+  lab.onError(error);
+  return err(apiError("UNAVAILABLE", message));
 }
 
 async function showText(lab: Lab, ids: readonly string[]): Promise<void> {

@@ -62,6 +62,8 @@ export type Lab = {
   /** Resolves to true once the answer is stored, and to false if it is refused. */
   readonly chooseSide: (seatId: SeatId, side: SideAnswer) => Promise<boolean>;
   readonly checkStore: StoreWatch["check"];
+  /** Logs an error. One from the store is also shown on the console. */
+  readonly onError: LabOptions["onError"];
   readonly jointFaults: JointFaults;
   readonly labBots: LabBots;
   readonly rest: Rest;
@@ -311,6 +313,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
       return true;
     },
     checkStore: storeWatch.check,
+    onError,
     jointFaults,
     labBots,
     rest,

@@ -66,7 +66,7 @@ type SeatingOptions = {
   /** Called before a claim is answered, so that a growing cluster can give the seat a site. */
   readonly onClaim: (seat: SeatState) => void;
   readonly wallMs: () => number;
-  /** Rejects if a new seat could not be stored. */
+  /** Rejects if a claim could not be stored. */
   readonly checkStore: () => Promise<void>;
   readonly onChange: () => void;
 
@@ -140,6 +140,7 @@ export function createSeating(options: SeatingOptions): Seating {
   }
 
   async function claim(request: ClaimRequest, isBot = false): Promise<Result<ClaimedSeat, ApiError>> {
+    await options.checkStore();
     const seat = authenticatedSeat(state(), request);
     if (seat !== null && request.secret !== undefined && !(await isHeld(seat, probeMs))) {
       const updated = await nextIncarnation(seat.seatId, true);
@@ -147,7 +148,6 @@ export function createSeating(options: SeatingOptions): Seating {
     }
     const resumed = await resumeHeld(request);
     if (resumed !== null) return ok(resumed);
-    await options.checkStore();
     freeUnused(unusedMs);
     const find = () => findFreeSeat(state(), { ...request, isBot }, { isHere, hasWritten });
     const first = find();
@@ -225,7 +225,11 @@ export function createSeating(options: SeatingOptions): Seating {
       options.onClaim(seat);
     }
     const updated = seatOf(seatId);
-    await durable;
+    await durable.catch((error: unknown) => {
+      // No tab will connect, and its next claim must not find the seat in use.
+      connecting.delete(seatId);
+      throw error;
+    });
     onChange();
     return updated;
   }

@@ -53,6 +53,30 @@ test("a command or a seat that a full disk refuses has no effect, then or later"
     expect(lab.pod().figures).toMatchObject({ writesOk: 0, failovers: 0 });
   }));
 
+test("a student who returns while the disk is full gets their own site once there is space", () =>
+  inOpenLab(cluster, async (lab) => {
+    const phone = lab.phone(1);
+    phone.close(true);
+    await lab.time.sleep(10_000);
+    lab.server.inject({ kind: "store outage", forMs: 2_000 });
+    const claim = () => lab.lab().seating.claim({ held: [phone.proof] });
+    await expect(claim()).rejects.toBe(diskFull);
+    await lab.time.sleep(3_000);
+    expect(await claim()).toMatchObject({ value: { site: phone.site, resumed: true } });
+  }));
+
+test("a command during which the disk fills up is not said to be refused", () =>
+  inOpenLab(cluster, async (lab) => {
+    const answer = runCommand(lab.lab(), { do: "rename", title: "Tuesday" });
+    await lab.lab().checkStore();
+    lab.server.inject({ kind: "store outage", forMs: 2_000 });
+    expect(await answer).toMatchObject({
+      error: { message: expect.stringContaining("may have taken effect") },
+    });
+    expect(lab.lab().state().title).toBe("Tuesday");
+    expect(consoleOf(lab)).toContain("disk is full");
+  }));
+
 test("a failover that waited for a full disk is not timed, or blamed on the heartbeat timeout", () =>
   inOpenLab(cluster, async (lab) => {
     await lab.vote(0);
@@ -75,6 +99,6 @@ test("an act that a full disk disturbs marks nobody, and names the disk", () =>
     const { verdict, waits } = await resultOf(room);
     expect(verdict.truth).toBeNull();
     expect(describeInconclusive(must(verdict.inconclusive, "a reason"), waits)).toBe(
-      "The lab server could not write to its disk during the experiment.",
+      "The lab server could not write to its disk during this act.",
     );
   }));

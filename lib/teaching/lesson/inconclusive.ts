@@ -16,7 +16,7 @@ const explanations: Readonly<Record<Inconclusive, string>> = {
 
 export function describeInterruption({ waitedForStore }: Waits): string {
   const what = waitedForStore ? "could not write to its disk" : "lost contact with the class";
-  return `The lab server ${what} during the experiment.`;
+  return `The lab server ${what} during this act.`;
 }
 
 /** Tells the class why no answer is marked. */
