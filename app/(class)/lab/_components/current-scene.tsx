@@ -7,6 +7,7 @@ import { useSettled } from "@/app/_shared/ui/use-settled";
 import { unreachable } from "@/lib/kernel/assert";
 import { votesKey } from "@/lib/protocol/lab/holding";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
+import { lazyScene } from "./lazy-scene";
 import { SideQuestion } from "./lazy-side-question";
 import { OpenLabScene } from "./open-lab/open-lab-scene";
 import { offersDetails, type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
@@ -15,33 +16,31 @@ import { usePreload } from "./use-preload";
 import { useScopedState } from "./use-scoped-state";
 
 /** Loaded lazily so that a phone can make its first write sooner; nothing can be lost before then. */
-const LostScene = lazyComponent(async () => (await import("./preloaded-views")).LostScene);
-const MissedActScene = lazyComponent(async () => (await import("./preloaded-views")).MissedActScene);
-const ResultScene = lazyComponent(async () => (await import("./result-scene")).ResultScene);
-const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene")).TakeawayScene);
-const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene")).ReviewScene);
+const LostScene = lazyScene(async () => (await import("./preloaded-views")).LostScene);
+const MissedActScene = lazyScene(async () => (await import("./preloaded-views")).MissedActScene);
+const ResultScene = lazyScene(async () => (await import("./result-scene")).ResultScene);
+const TakeawayScene = lazyScene(async () => (await import("./takeaway-scene")).TakeawayScene);
+const ReviewScene = lazyScene(async () => (await import("./takeaway-scene")).ReviewScene);
 /** A seat that can write shows none of these. */
-const CrashedScene = lazyComponent(async () => (await import("./idle-scenes")).CrashedScene);
-const PausedScene = lazyComponent(async () => (await import("./idle-scenes")).PausedScene);
-const Lobby = lazyComponent(async () => (await import("./idle-scenes")).Lobby);
-const LessonOver = lazyComponent(async () => (await import("./idle-scenes")).LessonOver);
+const CrashedScene = lazyScene(async () => (await import("./idle-scenes")).CrashedScene);
+const PausedScene = lazyScene(async () => (await import("./idle-scenes")).PausedScene);
+const Lobby = lazyScene(async () => (await import("./idle-scenes")).Lobby);
+const LessonOver = lazyScene(async () => (await import("./idle-scenes")).LessonOver);
 /** Only a lesson needs these, and it preloads them in its lobby. */
-const TaskScene = lazyComponent(async () => (await import("./task-scene")).TaskScene);
-const QuestionScene = lazyComponent(async () => (await import("./question-scene")).QuestionScene);
-const CheckAnswerScene = lazyComponent(async () => (await import("./question-scene")).CheckAnswerScene);
-const TermsScene = lazyComponent(async () => (await import("./question-scene")).TermsScene);
-const StopScene = lazyComponent(async () => (await import("./question-scene")).StopScene);
-const PromptScene = lazyComponent(async () => (await import("./prompt-scene")).PromptScene);
+const TaskScene = lazyScene(async () => (await import("./task-scene")).TaskScene);
+const QuestionScene = lazyScene(async () => (await import("./question-scene")).QuestionScene);
+const CheckAnswerScene = lazyScene(async () => (await import("./question-scene")).CheckAnswerScene);
+const TermsScene = lazyScene(async () => (await import("./question-scene")).TermsScene);
+const StopScene = lazyScene(async () => (await import("./question-scene")).StopScene);
+const PromptScene = lazyScene(async () => (await import("./prompt-scene")).PromptScene);
 /** Loaded lazily, because only merge lessons need the exercise runner. */
-const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
-const EditScene = lazyComponent(async () => (await import("./tasks/edit-scene")).EditScene);
-const OperatorScene = lazyComponent(async () => (await import("./operator-scene")).OperatorScene);
-const PredictionScene = lazyComponent(async () => (await import("./open-lab/prediction")).PredictionScene);
+const MergeScene = lazyScene(async () => (await import("./merge-scene")).MergeScene);
+const EditScene = lazyScene(async () => (await import("./tasks/edit-scene")).EditScene);
+const OperatorScene = lazyScene(async () => (await import("./operator-scene")).OperatorScene);
+const PredictionScene = lazyScene(async () => (await import("./open-lab/prediction")).PredictionScene);
 const SeatOffer = lazyComponent(async () => (await import("./seat-offer")).SeatOffer);
 const FramedTab = lazyComponent(async () => (await import("./open-lab/framed-tab")).FramedTab);
-const DoubleBookingScene = lazyComponent(
-  async () => (await import("./double-booking-scene")).DoubleBookingScene,
-);
+const DoubleBookingScene = lazyScene(async () => (await import("./double-booking-scene")).DoubleBookingScene);
 
 /** What Details opens on instead of its overview: the shared page, or one key under every merge rule. */
 export type DetailsTopic = "shared-page" | { readonly comparedKey: string | undefined };

@@ -19,6 +19,7 @@ import { createSeat } from "@/lib/tab/seat/seat";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
 import { CurrentScene, type DetailsTopic } from "./current-scene";
 import { DetailsError } from "./details/details-error";
+import { lazyScene } from "./lazy-scene";
 import { cancelLoadWatchdog } from "./load-watchdog";
 import { offersDetails } from "./scene";
 import { expectsSharedPage, LazyPagePanes } from "./shared-page/lazy-page-panes";
@@ -117,12 +118,12 @@ function Joining({
   );
 }
 
-const RefusedPage = lazyComponent(
+const RefusedPage = lazyScene(
   async () => (await import("@/app/(class)/_shared/lab/refused-page")).RefusedPage,
 );
-const TooLate = lazyComponent(async () => (await import("./no-seat-pages")).TooLate);
-const OverPage = lazyComponent(async () => (await import("./no-seat-pages")).OverPage);
-const ShutDownScene = lazyComponent(async () => (await import("./prompt-scene")).ShutDownScene);
+const TooLate = lazyScene(async () => (await import("./no-seat-pages")).TooLate);
+const OverPage = lazyScene(async () => (await import("./no-seat-pages")).OverPage);
+const ShutDownScene = lazyScene(async () => (await import("./prompt-scene")).ShutDownScene);
 const FoundNotice = lazyComponent(async () => (await import("./preloaded-views")).FoundNotice);
 const Details = lazyComponent(async () => (await import("./preloaded-views")).Details);
 const SharedPageView = lazyComponent(async () => (await import("./preloaded-views")).SharedPageView);
