@@ -119,7 +119,7 @@ test.each(["during", "after"])("[L41] a site that returns %s its act is named, a
       verdict: { truth: 1 },
     });
     expect(room.report().acts[0]?.result?.outage).toEqual(outage);
-    expect(accountIn(room).notes).toBe(`Updated: ${primary.site} is back.`);
+    expect(accountIn(room).notes).toBe(`Updated: ${primary.site} has now reported.`);
   }),
 );
 

@@ -69,7 +69,7 @@ const labActions = { promote: "promoted a replica", op: "sent a request", resolv
 export function describeUpdate({ notes: { returned } }: ActResult, nameOf: NameOf): string | null {
   if (returned.length === 0) return null;
   const cities = returned.length > maxNamed ? `${returned.length} sites` : listOf(returned.map(nameOf));
-  return `Updated: ${cities} ${returned.length === 1 ? "is" : "are"} back.`;
+  return `Updated: ${cities} ${returned.length === 1 ? "has" : "have"} now reported.`;
 }
 
 function notesOn(result: ClassResult, unit: string, nameOf: NameOf): string {

@@ -149,8 +149,14 @@ function Count({
   );
 }
 
-/** The current task as a past participle; null if there is no task. */
-function progressLabel({ poll, check, terms, task }: NonNullable<LessonSnapshot["act"]>): string | null {
+/** The current task as a past participle; null if there is none, or it is over. */
+function progressLabel({
+  poll,
+  check,
+  terms,
+  task,
+  step,
+}: NonNullable<LessonSnapshot["act"]>): string | null {
   if (poll) return poll.kind === "choice" ? "chosen" : "answered";
-  return check || terms ? null : tasks[task.do].done;
+  return check || terms || step === "explain" ? null : tasks[task.do].done;
 }
