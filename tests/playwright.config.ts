@@ -66,6 +66,8 @@ export default defineConfig({
   reporter: "list",
   use: {
     launchOptions: headlessShell(),
+    // Otherwise a missing button is awaited until the whole test times out.
+    actionTimeout: 120_000,
     // Snapshots and video would slow every tab. For those, run the test again with `--trace on`.
     trace: { mode: "retain-on-failure", screenshots: false, snapshots: false },
     screenshot: "only-on-failure",

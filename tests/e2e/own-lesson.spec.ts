@@ -60,6 +60,8 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   await pressNext(page);
   const now = page.getByRole("region", { name: "Now" });
   await expect(now.getByRole("heading")).toHaveText("1 Asynchronous replication");
+  await pressNextUntil(page, "Ask the question");
+  await pressNext(page);
   for (const seat of seats) await seat.getByRole("button", { name: "No, some are gone" }).press("Enter");
   await pressNext(page);
   for (const seat of seats) {

@@ -55,7 +55,7 @@ async function startPartition({ phones, teacher, projector }: Room): Promise<[Ph
   await pressNext(teacher);
   await expect(teacher.locator("[aria-current=step]")).toHaveText("Break");
   const [one, other] = await waitForPrompt(phones, "go-offline", 2);
-  await expect(headline(projector)).toContainText("Go offline");
+  await expect(headline(projector)).toContainText(/go offline/i);
   return [one, must(other, "a second phone")];
 }
 
@@ -134,7 +134,7 @@ async function returnEarly(room: Room): Promise<void> {
   await predict(room, "B");
   const asked = await startPartition(room);
   for (const phone of asked) phone.loseSignal();
-  await expect(headline(projector)).not.toContainText("Go offline");
+  await expect(headline(projector)).not.toContainText(/go offline/i);
   for (const phone of asked) phone.goOnline();
   await vote(except(phones, ...asked), 2);
   for (const phone of asked) await expect(headline(phone.page())).toContainText("Still cut off.");
@@ -163,7 +163,7 @@ async function lookBack(room: Room): Promise<void> {
 async function castNoVotes(room: Room): Promise<void> {
   const { server, lab, teacher, projector } = room;
   for (const phone of await startPartition(room)) await button(phone.page(), "Disconnect me instead").tap();
-  await expect(headline(projector)).not.toContainText("Go offline");
+  await expect(headline(projector)).not.toContainText(/go offline/i);
   await advanceTo(server, lab, "explain");
   await expect(headline(projector)).toContainText("No result");
   await expect(projector.getByRole("main")).toContainText("nothing to merge");
@@ -175,7 +175,7 @@ async function returnLate(room: Room): Promise<void> {
   const { server, lab, phones, teacher, projector } = room;
   const [punctual, late] = await startPartition(room);
   for (const phone of [punctual, late]) phone.goOffline();
-  await expect(headline(projector)).not.toContainText("Go offline");
+  await expect(headline(projector)).not.toContainText(/go offline/i);
   await vote(phones, 2);
   await expect(headline(projector)).toContainText("Reconnect now.");
   punctual.goOnline();

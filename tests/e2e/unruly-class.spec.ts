@@ -116,7 +116,7 @@ for (const [lesson, taught, acts] of sampleOf(lessons, 2))
       const predictions = students.map(({ phone }) =>
         phone.page().getByRole("button", { name: /^A:/ }).click(),
       );
-      await Promise.all([command(server, lab, { do: "act", id: act }), ...predictions]);
+      await Promise.all([command(server, lab, { do: "act", id: act, step: "predict" }), ...predictions]);
       if (students.length === 3) await join();
       for (const { phone } of students.slice(0, predictions.length))
         await expect(phone.page().getByText("You predict A.")).toBeVisible();
