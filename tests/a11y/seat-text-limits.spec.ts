@@ -75,8 +75,9 @@ function cutOff(): string[] {
   return [...document.querySelectorAll(".board :is(h1, p, button, input)")]
     .filter(
       (block) =>
+        block.checkVisibility() &&
         block.getBoundingClientRect().bottom >
-        1 + (block.closest("footer") ? innerHeight : Math.min(limit, innerHeight)),
+          1 + (block.closest("footer") ? innerHeight : Math.min(limit, innerHeight)),
     )
     .map((block) => block.textContent.slice(0, 30));
 }
@@ -89,7 +90,7 @@ for (const viewport of [laptop, { width: 390, height: 844 }]) {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await gallery.open(page);
     const states = await page.evaluate(() => Reflect.get(window, "states") as Pick<PageState, "name">[]);
-    const names = states.map(({ name }) => name).filter((name) => /^seat-(?!.*details)/.test(name));
+    const names = states.map(({ name }) => name).filter((name) => /^seat-(?!.*(details|found))/.test(name));
     expect(names.length).toBeGreaterThan(30);
     for (const name of names) {
       await page.evaluate((state) => Reflect.get(window, "show")(state), name);

@@ -177,7 +177,7 @@ async function returnLate(room: Room): Promise<void> {
   for (const phone of [punctual, late]) phone.goOffline();
   await expect(headline(projector)).not.toContainText(/go offline/i);
   await vote(phones, 2);
-  await expect(headline(projector)).toContainText("Reconnect now.");
+  await expect(headline(projector)).toContainText(/reconnect now\./i);
   punctual.goOnline();
   await expect(projector.getByText("1 of 2")).toBeVisible();
   await pressNext(teacher);

@@ -22,8 +22,9 @@ export function SideTotal({ view, cut }: { readonly view: RunningSeat; readonly 
     <div
       data-side-total
       className={cx(
-        "basis-54 overflow-hidden text-words leading-5.5 [container-type:size]",
-        isSinceReturn ? "min-h-24" : "min-h-18",
+        "overflow-hidden text-words leading-5.5 [container-type:size]",
+        total !== null && "basis-54",
+        total !== null && isSinceReturn ? "min-h-24" : "min-h-18",
       )}
     >
       {total !== null && (
