@@ -90,7 +90,7 @@ for (const viewport of [laptop, { width: 390, height: 844 }]) {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await gallery.open(page);
     const states = await page.evaluate(() => Reflect.get(window, "states") as Pick<PageState, "name">[]);
-    const names = states.map(({ name }) => name).filter((name) => /^seat-(?!.*(details|found))/.test(name));
+    const names = states.map(({ name }) => name).filter((name) => /^seat-(?!.*details)/.test(name));
     expect(names.length).toBeGreaterThan(30);
     for (const name of names) {
       await page.evaluate((state) => Reflect.get(window, "show")(state), name);

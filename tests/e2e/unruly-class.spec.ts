@@ -3,6 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import { randomStream } from "../../lib/kernel/random";
 import type { Report } from "../../lib/protocol/report";
 import { lessonNamed } from "../../lib/teaching/lesson/bundled/all";
+import { tasks } from "../../lib/teaching/lesson/tasks";
 import { shortLesson } from "../support/lessons";
 import { firstSeed, sampleOf } from "../support/seeds";
 import { type Phone, test } from "./classroom";
@@ -11,8 +12,8 @@ import { advanceTo, run, siteOf, until } from "./tabs";
 
 /** The seed fixes the order of the students' actions, but not how they interleave with the lesson's timers. */
 const seed = Number(process.env.FAULTLINE_UNRULY_SEED ?? firstSeed);
-/** It begins with the task's key, so its writes take the same route as votes. Unlike votes, they can be told apart. */
-const key = "votes-ledger";
+/** The key of a `write` task, whose writes can be told apart, unlike votes. */
+const { key } = tasks.write;
 const turnsPerAct = 24;
 
 type Student = {
@@ -102,7 +103,11 @@ for (const [lesson, taught, acts] of sampleOf(lessons, 2))
   }, async ({ classroom: { server, newPhone } }) => {
     test.setTimeout(900_000);
     // A result counts no write made after its act has ended, so each act lasts until the test ends it.
-    const untimed = taught.acts.map((act) => ({ ...act, seeMs: 600_000 }));
+    const untimed = taught.acts.map((act) => ({
+      ...act,
+      task: { do: "write", ask: act.task.ask, by: act.task.by },
+      seeMs: 600_000,
+    }));
     const lab = await createLab(server, { lesson: { ...taught, acts: untimed } });
     const random = randomStream(seed, lesson);
     const students: Student[] = [];
@@ -132,7 +137,7 @@ for (const [lesson, taught, acts] of sampleOf(lessons, 2))
           attempt += 1;
           await write(student, `${student.city} attempt ${attempt}`);
           expect(student.acknowledged).toHaveLength(1);
-        }).toPass();
+        }).toPass({ timeout: 120_000 });
       }
 
       let turn = 0;

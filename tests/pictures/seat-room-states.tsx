@@ -39,7 +39,7 @@ export const seatRoomStates: readonly PageState[] = [
     }),
   ),
   ...["Kochi", "Johannesburg"].map((city) => ({
-    name: `seat-room-found-${city.toLowerCase()}`,
+    name: `found-${city.toLowerCase()}`,
     on: phoneAndLaptop,
     draw: () => <FoundNotice city={city} atMs={performance.now() + 3_600_000} />,
   })),
