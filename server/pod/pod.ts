@@ -22,6 +22,7 @@ import { taskKeyTest } from "../../lib/teaching/lesson/submissions";
 import { cityById } from "../catalogue";
 import type { ServerClock } from "../clock";
 import type { LabLog } from "../lab/log";
+import { actIn } from "../lab/pod-act";
 import { servedBy } from "../lab/room";
 import {
   activeLesson,
@@ -133,7 +134,7 @@ export function createPod(options: PodOptions): Pod {
   const connections = createConnections();
   const reports = new Map<SiteId, SeatReport>();
   const lab = log.state().code;
-  const act = log.state().class?.lesson.acts.find((each) => each.id === state().act);
+  const act = actIn(log.state(), state());
   const run = () => activeLesson(log.state())?.lessonState.run;
   const actEndMs = () => watchedUntilMs(run());
   const meter = act && createLiveMeter(act, liveScriptOf(act, run));

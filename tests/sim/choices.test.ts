@@ -56,7 +56,10 @@ test.each(cases)(
       const {
         verdict: { requirements },
         primaryChanges: { unplanned = [] } = {},
+        foreground,
       } = await resultOf(room);
+      if (id === chooseForShop.id && students > 0 && abstains === 0)
+        expect(foreground, "the students' orders count").not.toMatchObject({ saved: 0 });
       expect(unplanned).toEqual([]);
       if (id !== "choose-quorums") expect(room.snapshot().pods[0]?.sites).toHaveLength(3);
       const failed = choice?.requirements.filter((_, i) => requirements?.[i]?.passed === false);

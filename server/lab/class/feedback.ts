@@ -10,6 +10,7 @@ import type { ActRun } from "../../../lib/teaching/lesson/state";
 import { stopAnswersOf } from "../../../lib/teaching/lesson/stops";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
+import { actIn } from "../pod-act";
 import { hostOf } from "../room";
 import { runsSite, seatsInCity } from "../seats";
 import {
@@ -101,7 +102,7 @@ export function createFeedbackTracker(options: {
   }
 
   function ownLosses(seat: SeatState, pod: LabPod, all: AllReceipts, issued: Review["issued"]): Losses {
-    const onlyWatches = state().class?.lesson.acts.find(({ id }) => id === pod.act)?.task.do === "none";
+    const onlyWatches = actIn(state(), pod)?.task.do === "none";
     // The lesson writes on the city's behalf, and its losses go to whoever runs the city's site.
     const standsForCity =
       onlyWatches && (seatsInCity(state(), seat.site).find((each) => runsSite(pod, each)) ?? seat) === seat;

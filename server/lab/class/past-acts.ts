@@ -15,6 +15,7 @@ import { cityById } from "../../catalogue";
 import { createPodEvidence, type PodEvidence } from "../../pod/evidence";
 import { assignedTenure, type PodOptions } from "../../pod/pod";
 import type { PodTrace } from "../../pod/pod-trace";
+import { actIn } from "../pod-act";
 import { runsSite, type SeatState } from "../seats";
 import type { LabPod } from "../state";
 import { talliesOf } from "./results";
@@ -77,7 +78,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       throw error;
     });
     const run = findRun(id);
-    const act = log.state().class?.lesson.acts.find((each) => each.id === pod.act);
+    const act = actIn(log.state(), pod);
     const evidence = createPodEvidence({
       ...options,
       lab,

@@ -3,6 +3,7 @@ import { votesKey } from "../../../lib/protocol/lab/holding";
 import type { PrivateSeatState } from "../../../lib/protocol/lab/seat";
 import { taskOf } from "../../../lib/teaching/lesson/submissions";
 import type { Pod } from "../../pod/pod";
+import { actIn } from "../pod-act";
 import { type LabState, placeOf, podOf, type SeatState } from "../state";
 
 /** During a partition, tells a seat without its own copy of the votes what each side's most advanced site holds. */
@@ -10,7 +11,7 @@ export function sideTotalsIn(
   lab: LabState,
   pod: Pod,
 ): (seat: SeatState) => Pick<PrivateSeatState, "sideTotals"> {
-  const act = lab.class?.lesson.acts.find(({ id }) => id === podOf(lab, pod.id).act);
+  const act = actIn(lab, podOf(lab, pod.id));
   const sides = pod.trackers().partitions.now()?.sides;
   if (sides === undefined || (act && taskOf(act).key !== votesKey)) return () => ({});
 
