@@ -179,7 +179,7 @@ async function returnLate(room: Room): Promise<void> {
   await vote(phones, 2);
   await expect(headline(projector)).toContainText(/reconnect now\./i);
   punctual.goOnline();
-  await expect(projector.getByText("1 of 2")).toBeVisible();
+  await expect(projector.getByRole("contentinfo")).toContainText(/Waiting for \w+$/);
   await pressNext(teacher);
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeVisible();
   await expect(button(late.page(), "Vote")).toBeDisabled();

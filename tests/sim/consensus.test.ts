@@ -3,6 +3,7 @@ import type { Report } from "../../lib/protocol/report";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import { runPlan } from "../../lib/simulator/sim/run";
+import { simulate } from "./simulate";
 
 const sites = ["mumbai", "pune", "frankfurt"];
 type Raft = { readonly preVote?: boolean; readonly checkQuorum?: boolean; readonly reads?: "lease" };
@@ -82,4 +83,25 @@ test("a write that arrives before the first term waits for its leader", () => {
     { atMs: 600, do: "heal" },
   ]);
   expect(ops).toMatchObject([{ status: "ok" }]);
+});
+
+test("a re-elected leader that was holding a request keeps its earlier entries (swarm, consensus, seed 132105843)", () => {
+  const { metrics, final } = simulate({
+    seed: 132105843,
+    durationMs: 5250,
+    sites: ["mumbai", "pune", "frankfurt"],
+    cluster: { mode: "consensus", detector: { heartbeatMs: 200, timeoutMs: 800 } },
+    network: { delayMs: 50, jitterMs: 0 },
+    timeoutMs: 2000,
+    timeline: [
+      { atMs: 0, do: "op", session: "a", site: "mumbai", op: { f: "put", key: "y", value: 1 } },
+      { atMs: 2000, do: "op", session: "b", site: "frankfurt", op: { f: "put", key: "x", value: 2 } },
+      { atMs: 2000, do: "pause", site: "mumbai", forMs: 1501 },
+      { atMs: 3000, do: "op", session: "a", site: "mumbai", op: { f: "delete", key: "y" } },
+      { atMs: 3200, do: "pause", site: "frankfurt", forMs: 3001 },
+      { atMs: 4000, do: "op", session: "a", site: "mumbai", op: { f: "put", key: "y", value: 3 } },
+    ],
+  }).report;
+  expect(final.mumbai).toMatchObject({ role: "primary", epoch: 3, keys: { x: 2, y: 3 } });
+  expect(metrics.lostWrites).toBe(0);
 });

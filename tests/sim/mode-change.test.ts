@@ -3,6 +3,7 @@ import { createJudge } from "../../lib/analysis/history/writes/judge";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import { runPlan } from "../../lib/simulator/sim/run";
+import { simulate } from "./simulate";
 
 type Event = NonNullable<ScenarioInput["timeline"]>[number];
 
@@ -88,4 +89,23 @@ describe.each(["postgres-async", "etcd-raft", "cassandra-one"])("a change to %s"
     expect({ shown, discards }).toEqual({ shown: 3, discards: [] });
     expect(ledger).toMatchObject({ merged: 1, surviving: 1, silentlyLost: 0 });
   });
+});
+
+test("a site that discards its data keeps what a mode change carried over (swarm, turnover, seed 132105868)", () => {
+  const { final, roles } = simulate({
+    seed: 132105868,
+    durationMs: 12_150,
+    sites: ["mumbai", "pune", "frankfurt"],
+    cluster: { mode: "active-active", merge: "siblings" },
+    network: { delayMs: 160, jitterMs: 0 },
+    timeline: [
+      { atMs: 6000, do: "op", session: "a", site: "frankfurt", op: { f: "put", key: "y", value: 1 } },
+      { atMs: 7000, do: "configure", cluster: { preset: "keepalived-pair" } },
+      { atMs: 8000, do: "crash", site: "mumbai", disk: "kept" },
+      { atMs: 8000, do: "restart", site: "mumbai" },
+      { atMs: 11_000, do: "op", session: "a", site: "frankfurt", op: { f: "put", key: "y", value: 2 } },
+    ],
+  }).report;
+  expect(roles).toContainEqual(expect.objectContaining({ site: "frankfurt", role: "rebuilding", epoch: 3 }));
+  expect(Object.values(final).map(({ keys }) => keys)).toEqual([{ y: 1 }, { y: 1 }, { y: 1 }]);
 });
