@@ -3,7 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import { randomStream } from "../../lib/kernel/random";
 import type { Report } from "../../lib/protocol/report";
 import { lessonNamed } from "../../lib/teaching/lesson/bundled/all";
-import { tasks } from "../../lib/teaching/lesson/tasks";
+import { taskOf } from "../../lib/teaching/lesson/submissions";
 import { shortLesson } from "../support/lessons";
 import { firstSeed, sampleOf } from "../support/seeds";
 import { type Phone, test } from "./classroom";
@@ -12,8 +12,6 @@ import { advanceTo, run, siteOf, until } from "./tabs";
 
 /** The seed fixes the order of the students' actions, but not how they interleave with the lesson's timers. */
 const seed = Number(process.env.FAULTLINE_UNRULY_SEED ?? firstSeed);
-/** The key of a `write` task, whose writes can be told apart, unlike votes. */
-const { key } = tasks.write;
 const turnsPerAct = 24;
 
 type Student = {
@@ -26,7 +24,7 @@ type Student = {
 
 const tabOf = ({ phone, city }: Student) => ({ page: phone.page(), site: city });
 
-async function write(student: Student, element: string): Promise<void> {
+async function write(student: Student, key: string, element: string): Promise<void> {
   if (student.is === "closed" || student.is === "asleep") return;
   if ((await run(tabOf(student), "add", key, element)).status === "ok") student.acknowledged.push(element);
 }
@@ -65,6 +63,7 @@ async function audit(
   server: LabServer,
   lab: CreatedLab,
   act: string,
+  key: string,
   students: readonly Student[],
 ): Promise<void> {
   const { ops, ledger, final } = await readLab<Report>(server, lab, "/report");
@@ -102,10 +101,11 @@ for (const [lesson, taught, acts] of sampleOf(lessons, 2))
     tag: "@long",
   }, async ({ classroom: { server, newPhone } }) => {
     test.setTimeout(900_000);
-    // A result counts no write made after its act has ended, so each act lasts until the test ends it.
+    // Lines can be told apart, unlike votes. A result counts none that is written after its act has ended, so each act
+    // lasts until the test ends it.
     const untimed = taught.acts.map((act) => ({
       ...act,
-      task: { do: "write", ask: act.task.ask, by: act.task.by },
+      task: { do: "write", ask: act.task.ask, by: act.task.by } as const,
       seeMs: 600_000,
     }));
     const lab = await createLab(server, { lesson: { ...taught, acts: untimed } });
@@ -118,6 +118,14 @@ for (const [lesson, taught, acts] of sampleOf(lessons, 2))
     while (students.length < 3) await join();
 
     for (const act of acts) {
+      const task = taskOf(
+        must(
+          untimed.find(({ id }) => id === act),
+          "an act",
+        ),
+      );
+      // A result counts only the task's keys.
+      const key = task.key.replace("$city", "ledger");
       const predictions = students.map(({ phone }) =>
         phone.page().getByRole("button", { name: /^A:/ }).click(),
       );
@@ -135,7 +143,7 @@ for (const [lesson, taught, acts] of sampleOf(lessons, 2))
         let attempt = 0;
         await expect(async () => {
           attempt += 1;
-          await write(student, `${student.city} attempt ${attempt}`);
+          await write(student, key, `${student.city} attempt ${attempt}`);
           expect(student.acknowledged).toHaveLength(1);
         }).toPass({ timeout: 120_000 });
       }
@@ -143,7 +151,7 @@ for (const [lesson, taught, acts] of sampleOf(lessons, 2))
       let turn = 0;
       async function takeTurn(): Promise<number> {
         turn += 1;
-        await Promise.all(students.map((student) => write(student, `${student.city} ${turn}`)));
+        await Promise.all(students.map((student) => write(student, key, `${student.city} ${turn}`)));
         await misbehave(
           must(students[random.below(students.length)], "a student"),
           lab.code,
@@ -155,7 +163,10 @@ for (const [lesson, taught, acts] of sampleOf(lessons, 2))
       for (const student of students) await comeBack(student, lab.code);
       await advanceTo(server, lab, "explain");
 
-      await expect(() => audit(server, lab, act, students)).toPass({ timeout: 60_000, intervals: [2000] });
+      await expect(() => audit(server, lab, act, key, students)).toPass({
+        timeout: 60_000,
+        intervals: [2000],
+      });
       const report = await readLab<{ acts: { predictions: { counts: number[] } }[] }>(server, lab, "/report");
       expect(report.acts.at(-1)?.predictions.counts).toEqual([predictions.length, 0, 0]);
       expect(students.flatMap(({ acknowledged }) => acknowledged.splice(0)).length).toBeGreaterThan(0);
