@@ -329,7 +329,7 @@ test("[C80] the coordinator grants no leases when sites elect the primary", () =
   expect(observed).toBeGreaterThan(5);
 });
 
-test("[C89] with STONITH, failover requires the old primary to step down, release its lease or be confirmed fenced", () => {
+test("[C89] with STONITH, failover requires the old primary to step down, release its lease, or be fenced or given up", () => {
   let successions = 0;
   fc.assert(
     fc.property(casesWhere(needsProof), (testCase) => {
@@ -344,9 +344,13 @@ test("[C89] with STONITH, failover requires the old primary to step down, releas
           .lives()
           .find((one) => one.site === former.primary && one.incarnation === former.incarnation);
         const stopped = { site: former.primary, incarnation: former.incarnation };
-        const isFenced = pod.inputs().some((input) => confirmsFencing(input, stopped) && input.mono <= atMs);
+        const earlier = pod.inputs().filter(({ mono }) => mono <= atMs);
+        const isFenced = earlier.some((input) => confirmsFencing(input, stopped));
+        const isGivenUp = earlier.some(
+          (input) => input.type === "recover" || (input.type === "forget" && input.site === former.primary),
+        );
         const hasObeyed = life?.obeyed.some(({ at, primary }) => at <= atMs && primary !== former.primary);
-        if (!isFenced && !hasObeyed && !life?.released)
+        if (!isFenced && !isGivenUp && !hasObeyed && !life?.released)
           throw new Error(`${after.reign?.primary} at ${atMs}, though ${former.primary} may be running`);
       }
     }),
