@@ -10,5 +10,5 @@ export const classBudgets = {
 
 export const hallBudgets = {
   steady: { messages: 2_500, bytes: 3 },
-  heal: { messages: 5_600, bytes: 10 },
+  heal: { messages: 5_000, bytes: 10 },
 } satisfies Record<string, Budget>;

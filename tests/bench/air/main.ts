@@ -33,7 +33,7 @@ const minSpanMs = 8_000;
 /** Keepalives come in bursts, so only whole intervals are counted. */
 const keepaliveMs = 4_000;
 const partitionMs = 15_000;
-const healMs = 4_000;
+const healMs = 6_000;
 
 const wanted = process.argv.slice(2);
 const lessons = [
@@ -85,10 +85,16 @@ async function measureAct(room: Classroom, act: Act, students: number, heals: bo
   // Every student has a turn, or the number of writes would be a matter of chance.
   const spanMs = Math.max(minSpanMs, room.snapshot().lesson?.act?.turnMs ?? 0);
   const steady = await listen(Math.ceil(spanMs / keepaliveMs) * keepaliveMs);
-  verdicts.push(reportRates(`${title}, steady state`, steady, budgets.steady));
+  verdicts.push(reportRates(`${title}, steady state`, () => steady, budgets.steady));
   if (heals) {
-    const slots = busiestSecondOf(await listenToHeal(room));
-    verdicts.push(reportRates(`${title}, busiest second of the heal`, slots, budgets.heal));
+    const slots = await listenToHeal(room);
+    verdicts.push(
+      reportRates(
+        `${title}, busiest second of the heal`,
+        (field) => busiestSecondOf(slots, field),
+        budgets.heal,
+      ),
+    );
   }
   // A class that cannot write would keep to any budget.
   const isIdle = stopTapping() === 0 && hasActions(act.task) && !tasks[act.task.do].isOncePerSite;
