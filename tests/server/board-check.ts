@@ -156,7 +156,11 @@ function* comparisonProblems(
   // The votes of a phone that has settled must have merged if they were cast during a partition, or long ago.
   const due = votes.filter(({ site, status, endMs, isRouted }) => {
     const presentMs = phones.find((phone) => phone.site === site)?.presentForMs() ?? 0;
-    const isHere = presentMs > 2 * maxAgeMs && recent.some((each) => each.site === site);
+    // A crashed site's phone stays present, so its reports tell whether it has been running for as long.
+    const wasRunning = held.some(
+      (each) => each.site === site && each.atMs > nowMs - 3 * maxAgeMs && each.atMs <= nowMs - 2 * maxAgeMs,
+    );
+    const isHere = presentMs > 2 * maxAgeMs && wasRunning && recent.some((each) => each.site === site);
     const dueMs = Math.max(lastCutMs, nowMs - Math.min(presentMs, settleMs));
     return status === "ok" && !isRouted && isHere && endMs < dueMs;
   });

@@ -18,8 +18,17 @@ const reportFromOldPod = 192450653;
 const otherVotesAfterRestart = 856228562;
 /** A Raft site restarts while it is cut off, and so has applied nothing of its log. */
 const unappliedLog = 510002;
+/** A crashed site restarts with a vote that no other site has. */
+const restartWithOwnVote = 11737;
+const named = [
+  sameTotalAfterRewind,
+  reportFromOldPod,
+  otherVotesAfterRestart,
+  unappliedLog,
+  restartWithOwnVote,
+];
 
-test.each([...seedRange(24), sameTotalAfterRewind, reportFromOldPod, otherVotesAfterRestart, unappliedLog])(
+test.each([...seedRange(24), ...named])(
   "seed %i: an unruly class's board agrees with the ledger throughout, and every screen once it has healed",
   (seed) =>
     inOpenLab({ preset: seed % 3 === 0 ? "postgres-async" : "yjs", students: 3 }, async (lab) => {
