@@ -91,6 +91,8 @@ test("a class leaves a lesson for two experiments, predicts one, and finishes th
 
   await button(teacher, "Back to the lesson").click();
   await expect(headline(projector)).toHaveText(shown);
+  await expect(teacher.getByRole("status", { name: "Result" })).toBeVisible();
+  await expect(teacher.getByText("have voted")).toBeHidden();
   await expect(phones[1].page.getByRole("region", { name: "Your part" })).toContainText(
     /Your saved votes\s*1/,
   );

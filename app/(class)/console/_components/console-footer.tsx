@@ -37,7 +37,8 @@ export function ConsoleFooter({
   const here = `${plural(presentCount, lab.cities.length > 0 || presentCount === 0 ? "student" : "site")} here`;
   const bots = lab.cities.filter((city) => city.isHere && city.isBot).length;
   const act = lab.lesson?.act ?? null;
-  const done = act === null || act.isReview ? null : progressLabel(act);
+  // After a "What if?", the cluster that counted the act's writes is gone.
+  const done = act === null || act.isReview || (pod === null && !act.poll) ? null : progressLabel(act);
   const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
   const losses = lossCountOf(lab, pod);
@@ -149,14 +150,8 @@ function Count({
   );
 }
 
-/** The current task as a past participle; null if there is none, or it is over. */
-function progressLabel({
-  poll,
-  check,
-  terms,
-  task,
-  step,
-}: NonNullable<LessonSnapshot["act"]>): string | null {
+/** The current task as a past participle; null if there is no task. */
+function progressLabel({ poll, check, terms, task }: NonNullable<LessonSnapshot["act"]>): string | null {
   if (poll) return poll.kind === "choice" ? "chosen" : "answered";
-  return check || terms || step === "explain" ? null : tasks[task.do].done;
+  return check || terms ? null : tasks[task.do].done;
 }
