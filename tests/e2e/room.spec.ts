@@ -150,7 +150,6 @@ test("in the hands-on lesson, one side closes its tabs and the other goes offlin
   await expect(headline(projector)).toHaveText(/side: come back now\.$/);
   const back = await reopen(closing, lab);
   await expect(projector.getByText("Failover took")).toBeVisible();
-  console.log(JSON.stringify((await lessonReport(server, lab)).acts[0]?.result));
   await expect(projector.getByText("A few seconds at most").first()).toBeVisible();
   expect((await lessonReport(server, lab)).acts[0]?.result?.verdict.truth).toBe(0);
 
