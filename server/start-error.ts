@@ -39,7 +39,7 @@ export function isStoreError(error: unknown): boolean {
 
 /** A storage error message for pages, without server paths. Null for other errors. */
 export function publicStoreMessage(error: unknown): string | null {
-  return describeStoreError(error, "the request was refused and not stored");
+  return describeStoreError(error, "the request was not stored");
 }
 
 /** The same for a command that had already begun. */
