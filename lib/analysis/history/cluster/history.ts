@@ -137,7 +137,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
   /** True if the lab server was down or had lost the class, or the room was empty, for part of this time. */
   function wasInterrupted(fromMs: number, toMs: number): boolean {
     const departures = absences.all().flatMap(({ fromMs: ms }) => (ms > fromMs && ms < toMs ? ms : []));
-    const wasBlackedOut = reports.blackouts.some((each) => each.fromMs < toMs && each.toMs >= fromMs);
+    const wasBlackedOut = reports.wasBlackedOut(fromMs, toMs);
     return wasBlackedOut || reports.wasServerDown(fromMs, toMs) || [fromMs, ...departures].some(wasEmpty);
   }
 

@@ -45,6 +45,7 @@ export function createServerReports() {
     /** In a class, a student can write at any site that accepts writes. */
     isClass: () => isClass,
     wasServerDown: overlapsAnyOf(serverOutages),
+    wasBlackedOut: overlapsAnyOf(blackouts),
     /** True if the coordinator was waiting for its store for part of this time. */
     wasStoreDown: overlapsAnyOf(storeOutages),
     /** When the lab server last stopped before a restart, or minus infinity. */

@@ -12,7 +12,7 @@ import type { ReplicaState } from "./state";
 type HealSchedule = {
   /** A peer has asked for this site's own writes. */
   readonly onRequest: (peer: SiteId, seen: Vector) => void;
-  /** When the air has had time for the authors before this site, for what it has sent, and for `writes` more. */
+  /** When this site may send its next `writes`: after the earlier authors, and after its own earlier batches. */
   readonly answerAt: (writes: number) => number;
   readonly onSent: (writes: number) => void;
   /** When the sites before this one have fetched the rest, counting from the authors' last answer. */
@@ -21,7 +21,7 @@ type HealSchedule = {
 
 /** The air time allowed for one write to one site. At about 150 bytes, a heal then takes 3 Mbit/s. */
 const writeMs = 0.4;
-/** The same for one request, which is as long as a write, and is acknowledged. */
+/** The air time allowed for one request. It is as long as a write, and also needs an acknowledgement. */
 const requestMs = 2 * writeMs;
 /** How long an author waits for more requests. It covers one of the relay's rounds. */
 export const collectMs = 50;
@@ -46,7 +46,7 @@ export function createHealSchedule(site: Site, replica: ReplicaState): HealSched
 
   const airMs = (authors: readonly SiteId[], readers: readonly SiteId[]) =>
     gapsOf(authors, readers).reduce((sum, writes) => sum + writes, 0) * writeMs;
-  /** The requests come first. A site hears only those for itself, so it counts one for each gap. */
+  /** Answers start after the requests. A site receives only its own, so it estimates their total as one per gap. */
   const firstTurnAt = () =>
     startMono + collectMs + gapsOf(members(), members()).filter((writes) => writes > 0).length * requestMs;
   const endAt = () => firstTurnAt() + airMs(members(), members());
