@@ -101,7 +101,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const savedWrites = [...saved.keys()].flatMap((op) => judge.write(op) ?? []);
   const hasMerged = haveMet(groupBySide(evidence.divergence, savedWrites));
   const votes = mergeOf(evidence.divergence, evidence, apart);
-  const { recovery } = reportedRecoveries(history, lost).findLast(({ atMs }) => atMs <= endMs) ?? {};
+  const { recovery } = reportedRecoveries(history, () => lost).findLast(({ atMs }) => atMs <= endMs) ?? {};
   const primary = history.views().findLast(({ atMs }) => atMs <= endMs)?.primary ?? null;
   const crashed = [...partitions.gone()];
   const result: MeasuredResult = {

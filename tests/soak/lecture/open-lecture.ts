@@ -3,6 +3,7 @@ import { runInNewContext } from "node:vm";
 import { assert, must } from "../../../lib/kernel/assert";
 import { jsonBytes } from "../../../lib/kernel/json";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
+import { countEvents, type LabStore } from "../../../server/store/lab-store";
 import {
   command,
   connect,
@@ -24,7 +25,20 @@ const bots = 20;
 /** It must listen before virtual time runs, since that never yields to the event loop. */
 export function startLectureServer(): Promise<TestServer> {
   // A real store keeps the lab's log and trace on disk, and nothing here reads them back.
-  const store = { ...createMemoryStore(), append: async () => {}, appendTrace: async () => {} };
+  let events = 0;
+  const store: LabStore = {
+    ...createMemoryStore(),
+    append: async () => {},
+    async appendTrace(_lab, _pod, chunks) {
+      events += countEvents(chunks);
+    },
+    // The server writes a checkpoint on every flush for as long as the trace seems to be over its limit.
+    async trimTrace(_lab, _pod, keep) {
+      const dropped = Math.max(0, events - keep);
+      events -= dropped;
+      return dropped;
+    },
+  };
   return startServer({ config: { openCreate: true }, store });
 }
 

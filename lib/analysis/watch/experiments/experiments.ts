@@ -24,7 +24,7 @@ import { findPartition } from "./partitions";
 /** In the order in which they ended. */
 export function findExperiments(evidence: Evidence, forgottenUntilMs: number): readonly Candidate[] {
   const { history, judge, changes } = evidence;
-  const recoveries = reportedRecoveries(history, judge.lost());
+  const recoveries = reportedRecoveries(history, judge.lost);
   const takeovers = changes
     .filter(isTakeover)
     .filter((change) => !recoveries.some(({ after }) => isPromotionOf(change, after)));

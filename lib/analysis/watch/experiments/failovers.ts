@@ -28,8 +28,10 @@ export function measureFailover(change: Takeover, { history }: Evidence): Failov
 /** The writes that these promotions dropped, and the old primaries that may have saved more. */
 export function lossesTo(changes: readonly Takeover[], { judge, history, uploading }: Evidence) {
   const unheard = changes.filter((change) => mayHaveLostMore(change, history, uploading(change.promotedMs)));
+  // Every poll asks this of every partition, and judging takes time in proportion to the writes.
+  const lost = changes.length === 0 ? [] : judge.lost();
   return {
-    lost: judge.lost().filter(({ droppedBy }) => changes.some((change) => isPromotionOf(change, droppedBy))),
+    lost: lost.filter(({ droppedBy }) => changes.some((change) => isPromotionOf(change, droppedBy))),
     mayHaveSaved: [...new Set(unheard.map(({ from }) => from))],
   };
 }

@@ -81,9 +81,7 @@ function measureJointFault(
   const merging = merges && partition ? findMerge(partition, evidence) : undefined;
   if (merging === null) return null;
   const dropped = lossesTo(takeovers, evidence);
-  const meanwhile = merging
-    ? evidence.judge.lost().filter(merging.isApart)
-    : findLossesDuring(reach, evidence);
+  const meanwhile = merging?.lost ?? findLossesDuring(reach, evidence);
   const lost = [...new Set([...dropped.lost, ...meanwhile])];
   const before = takeovers.filter(({ promotedMs }) => promotedMs < span.toMs);
   const failures = findFailures(joint, span, evidence);

@@ -70,6 +70,8 @@ function haveMerged(apart: Divergence, acked: readonly Write[]): boolean {
 /** Null until the sides have merged: one site in contact has every vote that those in contact cast apart. */
 export function findMerge(partition: HealedPartition, evidence: Evidence) {
   const { history, judge, saved, mechanisms } = evidence;
+  // This comes first because it also renews the outcomes that `mergeOf` reads.
+  const lost = judge.lost();
   const delivery = deliveryOf(evidence, evidence.nowMs);
   const { writes, copies, elsewhere, undelivered } = delivery;
   const apart = divergenceOf(partition, writes, history);
@@ -106,7 +108,7 @@ export function findMerge(partition: HealedPartition, evidence: Evidence) {
       droppedBefore: outside.length,
       ...((isConflict || votes !== null) && { merge: { rule: view?.merge ?? notMeasured, votes } }),
     },
-    isApart: (write: Write) => apart.sideOf(write) !== undefined,
+    lost: lost.filter(apart.sideOf),
     isSettling: unsettled.some((site) => !uploading.includes(site)),
     draw: () => mechanisms.ofPartition(apart, votes),
   };

@@ -17,7 +17,7 @@ export function findPartition(
   faults: readonly EndedFault[],
   evidence: Evidence,
 ): Candidate {
-  const { history, judge, mechanisms, nowMs } = evidence;
+  const { history, mechanisms, nowMs } = evidence;
   const { sinceMs, healedMs, isInjected } = partition;
   const span: Span = { kind: "partition", fromMs: sinceMs, toMs: healedMs, isInjected };
   const isPending = isUnfinished(span, evidence);
@@ -28,7 +28,7 @@ export function findPartition(
     const { view } = generationIn(history);
     const merging = view && hasNoLog(view) ? findMerge(partition, evidence) : undefined;
     if (merging === null || !(isInjected || merging?.findings.merge)) return null;
-    const lostMeanwhile = merging ? judge.lost().filter(merging.isApart) : findLossesDuring(span, evidence);
+    const lostMeanwhile = merging?.lost ?? findLossesDuring(span, evidence);
     const lost = [...new Set([...dropped.lost, ...lostMeanwhile])];
     const during = evidence.changes.filter(isTakeover).filter(({ promotedMs }) => isDuring(span, promotedMs));
     const crossing = during.find(({ from, to }) => sideOf(partition, from) !== sideOf(partition, to));

@@ -30,41 +30,51 @@ export function createHealSchedule(site: Site, replica: ReplicaState): HealSched
   const requests = new Map<SiteId, Vector>();
   /** What this site had as the heal began. Peers that do not ask were on its side, and so had the same. */
   let ours: Vector = {};
+  /** All that this site or any request has shown. */
+  let latest: Vector = {};
   let startMono = Number.NEGATIVE_INFINITY;
   let sent = 0;
   const members = () => site.view?.members ?? [];
   const earlier = () => members().slice(0, members().indexOf(site.identity.site));
 
-  /** For each stream of `authors` and each of `readers`, the number of writes that the reader lacks. */
-  function gapsOf(authors: readonly SiteId[], readers: readonly SiteId[]): readonly number[] {
-    return Object.entries([...requests.values()].reduce(mergeVectors, ours))
-      .filter(([stream]) => authors.includes(authorOf(stream)))
-      .flatMap(([stream, count]) =>
-        readers.map((reader) => count - ((requests.get(reader) ?? ours)[stream] ?? 0)),
-      );
+  /** A gap is what one reader lacks of one author's stream. Counts them, and the air time that fills them. */
+  function gapsOf(authors: readonly SiteId[], readers: readonly SiteId[]) {
+    const held = readers.map((reader) => requests.get(reader) ?? ours);
+    let [count, writes] = [0, 0];
+    for (const [stream, last] of Object.entries(latest)) {
+      if (!authors.includes(authorOf(stream))) continue;
+      for (const seen of held) {
+        const gap = last - (seen[stream] ?? 0);
+        writes += gap;
+        if (gap > 0) count += 1;
+      }
+    }
+    return { count, airMs: writes * writeMs };
   }
 
-  const airMs = (authors: readonly SiteId[], readers: readonly SiteId[]) =>
-    gapsOf(authors, readers).reduce((sum, writes) => sum + writes, 0) * writeMs;
   /** Answers start after the requests. A site receives only its own, so it estimates their total as one per gap. */
-  const firstTurnAt = () =>
-    startMono + collectMs + gapsOf(members(), members()).filter((writes) => writes > 0).length * requestMs;
-  const endAt = () => firstTurnAt() + airMs(members(), members());
+  function turns() {
+    const { count, airMs } = gapsOf(members(), members());
+    const firstAt = startMono + collectMs + count * requestMs;
+    return { firstAt, endAt: firstAt + airMs };
+  }
 
   return {
     onRequest(peer, seen) {
-      if (site.now.mono >= endAt()) {
+      if (site.now.mono >= turns().endAt) {
         requests.clear();
         ours = replica.store.seen();
+        latest = ours;
         startMono = site.now.mono;
         sent = 0;
       }
       requests.set(peer, seen);
+      latest = mergeVectors(latest, seen);
     },
-    answerAt: (writes) => firstTurnAt() + airMs(earlier(), members()) + (sent + writes) * writeMs,
+    answerAt: (writes) => turns().firstAt + gapsOf(earlier(), members()).airMs + (sent + writes) * writeMs,
     onSent(writes) {
       sent += writes;
     },
-    askAt: (answeredAt) => (answeredAt ?? endAt()) + airMs(members(), earlier()),
+    askAt: (answeredAt) => (answeredAt ?? turns().endAt) + gapsOf(members(), earlier()).airMs,
   };
 }
