@@ -24,6 +24,7 @@ test.each([
   ["a newcomer joins if the primary left before it reported a write", "mysql-semisync, turnover", 50344],
   ["a read during a drain asks the key's usual owners", "quorum R+W>N, turnover", 50347],
   ["monitors renew an epoch that a promotion left behind", "redis-sentinel, turnover", 70148],
+  ["a lone site's restart keeps what routed clients wrote", "active-active siblings, turnover", 266851716],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(
     turnoverRows.find((each) => each.name === name),

@@ -17,6 +17,7 @@ import { recordDisplacement } from "./displacement";
 import { createEras } from "./eras";
 import { rejudge } from "./rule-switch";
 import { createSurvivingLog } from "./surviving-log";
+import { createUnconfirmedWrites } from "./unconfirmed-writes";
 import {
   recordCompletion,
   removeHolder,
@@ -80,8 +81,7 @@ export function createWriteLog(): WriteLog {
   const logs = new WeakMap<object, ReturnType<typeof createSurvivingLog>>();
   /** The epoch of the last write that reached each site. */
   const lastEpochAt = new Map<string, number>();
-  /** Each active-active site's writes since the last that it acknowledged. They may not be on its disk. */
-  const unconfirmed = new Map<string, Write[]>();
+  const unconfirmed = createUnconfirmedWrites();
   /** The disks that were given up by then can bring nothing back. */
   let recoveredEpoch = 0;
   let changed = new Set<string>();
@@ -150,7 +150,7 @@ export function createWriteLog(): WriteLog {
       write.author = site;
       write.f = event.f;
       write.arg = event.arg;
-      if (write.era?.mode === "active-active") addToGroup(unconfirmed, site, write);
+      if (write.era?.mode === "active-active") unconfirmed.onAppend(site, write, ends.get(op));
       if (write.era?.mode === "quorum" && !keepsUnread(write.era.rule)) supersedePrevious(write, site);
     }
     if (write.era === null && (known === undefined || kind === "append")) write.place = position;
@@ -238,12 +238,11 @@ export function createWriteLog(): WriteLog {
   /** The serving site and the client's node both trace the completion. The later one, the client's, counts. */
   function onEnd(end: Completion): void {
     const { era } = eras.now();
-    const own = end.kind === "ok" ? unconfirmed.get(end.site) : undefined;
-    own?.splice(0, own.findIndex(({ op }) => op === end.id) + 1);
-    if (isRead(end.f) || (era === null ? end.kind !== "ok" : era.mode !== "quorum")) return;
+    if (isRead(end.f) || (end.kind !== "ok" && era?.mode !== "quorum")) return;
     ends.set(end.id, end);
+    unconfirmed.onEnd(end);
     const write = get(end.id);
-    if (write === undefined || era === null) return;
+    if (write === undefined || era?.mode !== "quorum") return;
     recordCompletion(write, end);
     changed.add(write.key);
   }
@@ -286,11 +285,10 @@ export function createWriteLog(): WriteLog {
   function onRole(event: EventOf<"role">): void {
     logOf(event.epoch).onRole(event);
     // A restart takes an unflushed write without a trace. If it was flushed after all, some site will show it.
-    for (const write of unconfirmed.get(event.site) ?? []) {
+    for (const write of unconfirmed.take(event.site)) {
       write.discarded ||= write.holders.size === 1;
       changed.add(write.key);
     }
-    unconfirmed.delete(event.site);
   }
 
   function onFault(fault: Fault): void {

@@ -140,6 +140,18 @@ test("a write lost from the primary's unflushed log stays lost in later epochs",
   expect(metricsOf(...crashed, ...promotion(3, { epoch: 2, lsn: 2 }))).toMatchObject({ lostWrites: 1 });
 });
 
+test.each(["before", "after"])("a restart keeps a routed write whose reply is traced %s it", (order) => {
+  const write = [2, "a", arrival("append", "s:1", { a: 1 }, null)] as const;
+  const reply = [order === "before" ? 1 : 3, "edge", done("s:1", "a")] as const;
+  const metrics = metricsOf(
+    [0, "coordinator", view(null, 1, "active-active")],
+    ...(order === "before" ? [reply, write] : [write, reply]),
+    [4, "a", fault("crash", { site: "a", disk: "kept" })],
+    [5, "a", role("primary", 1)],
+  );
+  expect(metrics).toMatchObject({ writesOk: 1, lostWrites: 0 });
+});
+
 test("changing the merge rule reclassifies existing conflicts", () => {
   const conflicting = [
     [1, "a", arrival("append", "s:1", { a: 1 }, null)],
