@@ -134,12 +134,13 @@ function divideOf(
   // Writes that merely crossed before the separation began are no part of it.
   const hasWrites = tips.some(isRecent);
   const atEnd = conditionAt(history.conditions(), endMs);
-  const away = separations.filter(
-    (each) => each.kind !== "group" && each !== separation && lasts(each, endMs),
-  );
+  const isAway = (tip: Made, atMs: number) =>
+    separations.some(
+      (each) => each.kind !== "group" && each !== separation && lasts(each, atMs) && isIn(each, tip),
+    );
   const isPresent = (tip: Made) =>
     (separation.kind !== "group" && isIn(separation, tip)) ||
-    (stopOf(atEnd, tip.site) === null && !away.some((each) => isIn(each, tip)));
+    (stopOf(atEnd, tip.site) === null && !isAway(tip, endMs));
 
   function halfOf(isInside: boolean): Half {
     const isOwn = (site: string) => isIn(separation, { site }) === isInside;
@@ -151,7 +152,8 @@ function divideOf(
     return {
       tips: own,
       seen: known.map(({ write }) => write.shadow).reduce(mergeVectors, {}),
-      hasNews: news.length > 0,
+      // A site that was already away at a split says nothing about what its group had seen.
+      hasNews: news.some((tip) => separation.kind !== "group" || !isAway(tip, fromMs)),
       isAwaited: news.some((tip) => isPresent(tip) && hasCrossed(tip)),
     };
   }
