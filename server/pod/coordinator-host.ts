@@ -67,6 +67,13 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
   }
   /** Since when the store has refused the coordinator's state. It sends nothing meanwhile. */
   let stalledAtMs: number | null = null;
+  /** This is traced at once, since an act may reach its result before the stall ends. */
+  function beginStall(): void {
+    if (stalledAtMs !== null) return;
+    stalledAtMs = timing.now();
+    const text = "The coordinator is waiting, because the lab server cannot store its state.";
+    record({ kind: "note", text, serverDownMs: 0, isStoreDown: true });
+  }
   function endStall(): void {
     if (stalledAtMs === null) return;
     const serverDownMs = timing.now() - stalledAtMs;
@@ -104,7 +111,7 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
           done(true);
         },
         () => {
-          stalledAtMs ??= timing.now();
+          beginStall();
           done(false);
         },
       ),

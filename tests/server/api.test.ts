@@ -101,6 +101,15 @@ test("a JSON body may begin with a byte order mark", async () => {
   expect((await post(`${server.origin}/api/labs`, "\uFEFF{}")).status).toBe(201);
 });
 
+test("a body in another encoding is refused, so that no name is garbled", async () => {
+  const response = await fetch(`${server.origin}/api/labs`, {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: Buffer.from('{"title":"Zürich"}', "latin1"),
+  });
+  expect([response.status, await response.text()]).toEqual([400, expect.stringContaining("UTF-8")]);
+});
+
 test("unknown codes and endpoints return 404 in the standard error shape", async () => {
   for (const path of ["/api/labs/ZZZZZZ", "/api/labs/not-a-code", "/api/nothing"]) {
     const response = await fetch(server.origin + path);

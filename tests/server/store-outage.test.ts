@@ -90,15 +90,19 @@ test("a failover that waited for a full disk is not timed, or blamed on the hear
     expect(experiment.mechanisms.map(({ kind }) => kind)).not.toContain("heartbeats");
   }));
 
-test("an act that a full disk disturbs marks nobody, and names the disk", () =>
+test.each([
+  ["ends during the act", 12_000],
+  ["outlasts the act", 600_000],
+])("an act marks nobody, and names a full disk that %s", (_, forMs) =>
   inActOf("hands-on", "primary-offline", async (room) => {
     await room.press({ do: "next" });
     const primary = await askedTo(room, "isolate");
     primary.setOffline(true);
-    room.server.inject({ kind: "store outage", forMs: 12_000 });
+    room.server.inject({ kind: "store outage", forMs });
     const { verdict, waits } = await resultOf(room);
     expect(verdict.truth).toBeNull();
     expect(describeInconclusive(must(verdict.inconclusive, "a reason"), waits)).toBe(
       "The lab server could not write to its disk during this act.",
     );
-  }));
+  }),
+);
