@@ -86,10 +86,13 @@ test("an unruly class picks, chooses again, discusses and answers checks while t
     ...lesson,
     acts: lesson.acts.map((act) => ({ ...act, check, ...(act.id === chooseArchitecture.id && { predict }) })),
   });
-  const story: string[] = [];
-  const onStory = (line: string) => story.push(line);
-  const played = await playClass({ lesson: checked, seed: 4, students: 5, hasServerFaults: true, onStory });
-  expect(played.violations).toEqual([]);
-  expect(played.verdicts.length).toBeGreaterThan(acts.length);
-  for (const kind of ["choice", "revote", "check"]) expect(story.join()).toContain(`in the ${kind}`);
+  const unseen = new Set(["choice", "revote", "check"]);
+  const onStory = (line: string) => unseen.delete(/in the (\w+)$/.exec(line)?.[1] ?? "");
+  // Whether a teacher calls for a discussion is chance, which any change in timing alters.
+  for (let seed = 4; unseen.size > 0 && seed < 14; seed += 1) {
+    const played = await playClass({ lesson: checked, seed, students: 5, hasServerFaults: true, onStory });
+    expect(played.violations).toEqual([]);
+    expect(played.verdicts.length).toBeGreaterThan(acts.length);
+  }
+  expect([...unseen]).toEqual([]);
 });
