@@ -48,6 +48,8 @@ export type DroppedVote = Pick<DropCause, "kind" | "loser" | "winner"> & {
   readonly atMs: number;
 };
 
+const nothingSeen: Vector = {};
+
 /** Replays every `increment` as a read-modify-write of the latest total at its site. One total per key survives. */
 export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => false): VotesUnderLww {
   /** A vote that replicates after a long partition must not be taken for a new one whose author is silent. */
@@ -56,7 +58,7 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
   const votes = createRecent<string, Vote>(maxTrackedWrites, (vote) => {
     const { over = null } = vote;
     vote.over = over === null || isNeeded(over.op) ? over : (over.over ?? null);
-    vote.shadow = {};
+    vote.shadow = nothingSeen;
     evicted.set(vote.op, vote);
   });
   const shownAt = new Map<string, Map<string, Vote>>();

@@ -283,7 +283,7 @@ function watchRun(cities: readonly City[], history: ClusterHistory, act: ActScop
       const anchor = context.isAct ? firstFault && plannedAnchor(firstFault, history) : latestAnchor(history);
       if (anchor === null && !context.isAct) return null;
       const writes = { ...mergeSources, isUncounted: uncounted.has };
-      return sinceFaultOf({ ...context, ...writes, anchor, history, divergence: divergence() });
+      return sinceFaultOf({ ...context, ...writes, anchor, history, divergence });
     },
     experiments,
     /** The results of the pod's act so far. Without a plan, they cover the whole run and all its faults. */

@@ -94,7 +94,12 @@ export function createWriteLog(): WriteLog {
     const each = attempts.get(op);
     return each === undefined ? undefined : survivingAttemptOf(each);
   };
-  const allAttempts = () => [...attempts.values()].flat();
+  function allAttempts(): Write[] {
+    // `flat` takes several times as long.
+    const all: Write[] = [];
+    for (const each of attempts.values()) for (const write of each) all.push(write);
+    return all;
+  }
   const latest = (op: string | null) => (op === null ? undefined : attempts.get(op)?.at(-1));
   const attemptOf = (op: string, of: number) =>
     attempts.get(op)?.find((write) => write.era !== null || write.epoch === of);

@@ -80,9 +80,13 @@ export type Write = {
 /** All writes of a run, by the operation's id, in the order in which they were accepted. */
 export type Writes = ReadonlyMap<string, Write>;
 
+/** Shared, since most of the 20,000 tracked writes have neither. */
+const nothingRead: Vector = {};
+const nobody: readonly string[] = [];
+
 /** Creates the record of the `n`th write from the first event that mentions it. */
 export function writeIn(event: Arrival, n: number, era: Era | null): Write {
-  const { op, key, f, arg, shadow, wallMs, lww, atMs, errMs, stream, position, read = {} } = event;
+  const { op, key, f, arg, shadow, wallMs, lww, atMs, errMs, stream, position, read = nothingRead } = event;
   return {
     n,
     op,
@@ -111,7 +115,7 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     lostTo: new SmallSet(),
     beatenAt: new SmallMap(),
     holders: new SmallSet(),
-    formerHolders: [],
+    formerHolders: nobody,
     discarded: false,
     absent: false,
     droppedBy: undefined,

@@ -40,7 +40,7 @@ type Evidence = SinceContext & {
   readonly history: ClusterHistory;
   readonly judge: Judge;
   readonly votes: VotesUnderLww;
-  readonly divergence: Divergence | null;
+  readonly divergence: () => Divergence | null;
   readonly saved: ReadonlyMap<string, AckedWrite>;
   readonly isUncounted: OpFilter;
   readonly isOffTask: (write: Write) => boolean;
@@ -201,8 +201,9 @@ function recencyTest({ anchor, history }: Evidence) {
 
 /** Null if the latest partition was over before the board's fault. */
 function mergeOnBoard({ anchor, divergence, cluster }: Evidence): Divergence | null {
-  if (!anchor || !divergence || !everySiteWrites(cluster.mode)) return null;
-  return (divergence.partition.healedMs ?? Infinity) < anchor.atMs ? null : divergence;
+  if (!anchor || !everySiteWrites(cluster.mode)) return null;
+  const apart = divergence();
+  return (apart?.partition.healedMs ?? Infinity) < anchor.atMs ? null : apart;
 }
 
 /** The state of a write at a site that has it or once had it. Null if there is nothing to draw. */

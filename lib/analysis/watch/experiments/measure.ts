@@ -15,6 +15,7 @@ import type { JudgedLoss } from "../../history/writes/judge";
 import { siteOf, type Write } from "../../history/writes/write";
 import { phasesOf } from "../../results/episodes";
 import { type Evidence, overlap, type Span } from "./evidence";
+import { countBefore } from "./requests";
 
 type Findings = Partial<
   Pick<FaultResult, "missing" | "failover" | "recovery" | "partition" | "merge" | "joint">
@@ -35,7 +36,7 @@ export const periodOf = ({ sinceMs, healedMs }: Partition): Interval => ({
 });
 
 export const requestsDuring = (span: Interval, { requests }: Evidence) =>
-  requests.filter(({ fromMs }) => isDuring(span, fromMs));
+  requests.slice(countBefore(requests, span.fromMs), countBefore(requests, span.toMs));
 
 /** The saved writes that were lost in a period. What a later promotion or a later lost disk took is not among them. */
 export function findLossesDuring(span: Interval, { judge, history }: Evidence): readonly JudgedLoss[] {
@@ -53,7 +54,7 @@ export function measureExperiment(span: Span, findings: Findings, evidence: Evid
   const { lost, undelivered = [], mayHaveSaved = [], faults = [], droppedBefore = 0, ...parts } = findings;
   const requests = requestsDuring(span, evidence);
   const saved = requests.filter(({ isSaved }) => isSaved).length;
-  const lastBefore = evidence.requests.findLast(({ fromMs }) => fromMs < span.fromMs);
+  const lastBefore = evidence.requests[countBefore(evidence.requests, span.fromMs) - 1];
   const areVotes =
     (requests.length > 0 ? requests.every(({ isVote }) => isVote) : lastBefore?.isVote !== false) &&
     lost.every(({ key }) => key === votesKey);

@@ -1,7 +1,7 @@
-/** The clients' writes as they ended, from which any period's counts are read. */
+/** The clients' writes that have ended, from which any period's counts are read. */
 
 import { isRead } from "../../../cluster/trace/outcomes";
-import { keep } from "../../../kernel/recent";
+import { prefixLength } from "../../../kernel/lists";
 import type { SiteId } from "../../../protocol/ids";
 import { votesKey } from "../../../protocol/lab/holding";
 import type { CompletedOp } from "../../history/operations";
@@ -18,9 +18,13 @@ export type WriteRequest = {
   readonly isVote: boolean;
 };
 
+/** How many began before `atMs`. Every poll asks this for every failover, so it must not read them all. */
+export const countBefore = (requests: readonly WriteRequest[], atMs: number) =>
+  prefixLength(requests, ({ fromMs }) => fromMs < atMs);
+
 export function createWriteRequests() {
   const all: WriteRequest[] = [];
-  let count = 0;
+  let forgottenUntilMs = 0;
   return {
     ended({ call, end }: CompletedOp): void {
       if (isRead(end.f)) return;
@@ -32,11 +36,14 @@ export function createWriteRequests() {
         isSaved: end.kind === "ok",
         isVote: call.key === votesKey,
       };
-      count += 1;
-      keep(all, request, maxTrackedWrites);
+      all.splice(countBefore(all, request.fromMs), 0, request);
+      if (all.length <= maxTrackedWrites) return;
+      const dropped = all.splice(0, maxTrackedWrites / 10);
+      forgottenUntilMs = Math.max(forgottenUntilMs, ...dropped.map(({ toMs }) => toMs));
     },
+    /** In the order in which they began. */
     all: (): readonly WriteRequest[] => all,
     /** Requests up to this time may be missing. 0 if none are. */
-    forgottenUntilMs: () => (count > all.length ? (all[0]?.toMs ?? 0) : 0),
+    forgottenUntilMs: () => forgottenUntilMs,
   };
 }

@@ -34,9 +34,9 @@ export function measureSides(partition: Healed, findings: Findings, evidence: Ev
 function measureSide(side: SideWrites, partition: Healed, findings: Findings, evidence: Evidence) {
   const { sinceMs, healedMs } = partition;
   const apart = { fromMs: side.offline?.fromMs ?? sinceMs, toMs: side.offline?.toMs ?? healedMs };
-  const own = requestsDuring({ fromMs: sinceMs, toMs: apart.toMs }, evidence)
-    .filter(({ site }) => site !== undefined && side.sites.includes(site))
-    .sort((a, b) => a.fromMs - b.fromMs);
+  const own = requestsDuring({ fromMs: sinceMs, toMs: apart.toMs }, evidence).filter(
+    ({ site }) => site !== undefined && side.sites.includes(site),
+  );
   const isSavedApart = ({ isSaved, toMs }: WriteRequest) => isSaved && toMs <= apart.toMs;
   const unserved = own.slice(own.findLastIndex(isSavedApart) + 1);
   const blockedFromMs = findStartOfBlock(unserved, own, apart);

@@ -19,24 +19,25 @@ const maxVariants = 8;
 type ReportedWrite = ReturnType<typeof reportedWriteOf>;
 
 /** What every site's event for a write has in common. The rest of an event would double its size. */
-function reportedWriteOf({ op, key, position, shadow, stream, read, f, arg, wallMs, lww, epoch }: Arrival) {
-  return { op, key, position, shadow, stream, read, f, arg, wallMs, lww, epoch };
+function reportedWriteOf(event: Arrival, checksum: number) {
+  const { op, key, position, shadow, stream, read, f, arg, wallMs, lww, epoch } = event;
+  return { checksum, op, key, position, shadow, stream, read, f, arg, wallMs, lww, epoch };
 }
 
 export function createReportedWrites(limit = maxReportedWrites): ReportedWrites {
-  const reports = createRecent<string, readonly { checksum: number; write: ReportedWrite }[]>(limit);
+  const reports = createRecent<string, readonly ReportedWrite[]>(limit);
   const find = (op: string, checksum: number) =>
-    reports.get(op)?.find((report) => report.checksum === checksum)?.write;
+    reports.get(op)?.find((report) => report.checksum === checksum);
   /** The write's own id is shared by all sites, whereas each entry's copy would stay in memory. */
-  const shared = (op: string | null) => (op === null ? null : (reports.get(op)?.[0]?.write.op ?? op));
+  const shared = (op: string | null) => (op === null ? null : (reports.get(op)?.[0]?.op ?? op));
 
   return {
     add(event) {
       if (!isArrival(event)) return;
       const checksum = checksumOf(event);
       const others = reports.get(event.op)?.filter((report) => report.checksum !== checksum) ?? [];
-      const write = find(event.op, checksum) ?? reportedWriteOf(event);
-      reports.set(event.op, [{ checksum, write }, ...others].slice(0, maxVariants));
+      const write = find(event.op, checksum) ?? reportedWriteOf(event, checksum);
+      reports.set(event.op, [write, ...others].slice(0, maxVariants));
     },
     expand({ site, e, vc, errMs, hlc, writes }) {
       let shown: string | null = null;
