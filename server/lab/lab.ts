@@ -195,7 +195,7 @@ export async function openLab(given: LabOptions): Promise<Lab> {
 
   function startPod(id: PodId): void {
     const summary = summaries.get(id) ?? emptyTraceSummary;
-    pods.set(id, createPod({ ...options, id, summary, onChange, onMetricsChange }));
+    pods.set(id, createPod({ ...options, id, summary, isHere: seating.isHere, onChange, onMetricsChange }));
   }
 
   function openPod(id: PodId, run: ActRun | null = null): Promise<void> {

@@ -24,6 +24,8 @@ type BlackoutOptions = {
   /** A site that is unheard for this long has missed a heartbeat. */
   readonly silenceMs: () => number;
   readonly isConnected: (site: SiteId) => boolean;
+  /** A student who runs no site is connected. */
+  readonly hasClients: () => boolean;
   /** Its silence is explained: it has been stopped, or asked to go offline. */
   readonly isExcused: (site: SiteId) => boolean;
   /** Its page was last in the background, as it is when a phone locks. */
@@ -34,7 +36,8 @@ type BlackoutOptions = {
   readonly onChange: () => void;
 };
 
-type Wait = { readonly fromMs: number; readonly sites: readonly SiteId[]; untilMs: number };
+/** `aloneMs` is the last time at which no client was connected, or else when the wait was noticed. */
+type Wait = { readonly fromMs: number; readonly sites: readonly SiteId[]; untilMs: number; aloneMs: number };
 
 const tickMs = 100;
 /** How long the others get once one student is back: a failed attempt to connect takes 5 s, and a slow phone needs more. */
@@ -60,7 +63,7 @@ export function createBlackout(options: BlackoutOptions): Blackout {
   if (options.isRestart) begin(tickedMs, students());
 
   function begin(fromMs: number, sites: readonly SiteId[]): void {
-    if (sites.length > 0) wait = { fromMs, sites, untilMs: Infinity };
+    if (sites.length > 0) wait = { fromMs, sites, untilMs: Infinity, aloneMs: timing.now() };
   }
 
   function awaited(): readonly SiteId[] {
@@ -103,7 +106,10 @@ export function createBlackout(options: BlackoutOptions): Blackout {
     const hasBots = seats().some(({ site, isBot }) => isBot && isHeard(site));
     const leftMs = students().some(isBack) ? graceMs : hasBots ? botsWaitMs : Infinity;
     open.untilMs = Math.min(open.untilMs, timing.now() + leftMs);
-    if (awaited().length === 0 || timing.now() >= open.untilMs) end(open);
+    // A lost client looks connected until its ping times out, which is sooner than the grace period ends.
+    if (!options.hasClients()) open.aloneMs = timing.now();
+    const dueMs = Math.min(open.untilMs, open.aloneMs + graceMs);
+    if (awaited().length === 0 || timing.now() >= dueMs) end(open);
   }
 
   function tick(): void {

@@ -8,7 +8,7 @@ import type { CoordinatorSnapshot } from "../../lib/cluster/coordinator/types";
 import { every } from "../../lib/cluster/net/timing";
 import { isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
-import type { PodId, SiteId } from "../../lib/protocol/ids";
+import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { SeatReport } from "../../lib/protocol/lab/wire";
 import { seatNameOf } from "../../lib/protocol/seat-name";
@@ -24,6 +24,7 @@ import type { ServerClock } from "../clock";
 import type { LabLog } from "../lab/log";
 import { actIn } from "../lab/pod-act";
 import { servedBy } from "../lab/room";
+import { runsSite } from "../lab/seats";
 import {
   activeLesson,
   hasOneCluster,
@@ -121,6 +122,7 @@ export type PodOptions = {
   readonly onError: (error: unknown) => void;
   readonly metrics: Metrics;
   readonly isAwake: () => boolean;
+  readonly isHere: (seat: SeatId) => boolean;
 };
 
 /** Starts a pod from its durable state: a new one, or as it was before the server restarted. */
@@ -233,6 +235,10 @@ export function createPod(options: PodOptions): Pod {
     trace,
     onChange,
     seats: () => runnersOf(log.state(), id),
+    hasClients: () =>
+      seatsOf(log.state(), id).some(
+        (seat) => !seat.isBot && !runsSite(state(), seat) && options.isHere(seat.seatId),
+      ),
     heartbeatMs: () => cluster().detector.heartbeatMs,
     isPaused: (site) => siteCondition(state().faults, site).paused,
     recorded: () => (evidence.isComplete() ? history : null),

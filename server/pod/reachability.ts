@@ -34,6 +34,7 @@ type ReachabilityOptions = {
   readonly trace: Pick<PodTrace, "record" | "nowMs">;
   /** The seats that run this pod's sites. */
   readonly seats: () => readonly SeatState[];
+  readonly hasClients: () => boolean;
   readonly heartbeatMs: () => number;
   readonly isPaused: (site: SiteId) => boolean;
   /** Null until the trace from before a server restart has been read. */

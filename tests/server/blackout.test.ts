@@ -13,7 +13,7 @@ import type { Phone } from "../soak/class/phone";
 import { inRoom, seat } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
 import type { Surroundings } from "../soak/class/tab";
-import { inActOf, play, resultOf } from "./in-act";
+import { inAct, inActOf, play, resultOf } from "./in-act";
 import { inOpenLab, type OpenLab } from "./open-lab";
 
 type Class = Surroundings & { readonly phones: readonly Phone[] };
@@ -93,6 +93,16 @@ const projectorOf = (lab: LabSnapshot) =>
   textOf(createElement(ScreenView, { lab, server: "connected", origin: "http://lab.test" }));
 const failoversIn = (lab: OpenLab) => lab.experiments().map(({ result }) => result.failover);
 const lostContact = "The lab server lost contact with the class";
+
+const inActWithClients = (script: Parameters<typeof inAct>[1]) =>
+  inAct(
+    "choose-for-a-shop",
+    async (room) => {
+      expect(podIn(room.snapshot()).view.members.length).toBeLessThan(room.phones.length);
+      await script(room);
+    },
+    5,
+  );
 
 describe.each(Object.entries(absences))("when %s", (_, absence) => {
   test.each([0, 2])("[C14] a primary that is the last to reconnect keeps its role, beside %i bots", (bots) =>
@@ -197,7 +207,25 @@ describe.each(Object.entries(absences))("when %s", (_, absence) => {
       } = await resultOf(room);
       expect([failover?.trigger, primaryChanges?.unplanned, inconclusive]).toEqual(["timeout", [], null]);
     }));
+
+  test("clients that only seem connected do not end the wait for the sites", () =>
+    inActWithClients(async (room) => {
+      const { primary, epoch } = podIn(room.snapshot()).view;
+      await absence(room);
+      await room.time.sleep(20_000);
+      expect(projectorOf(room.snapshot())).toContain(lostContact);
+      await suffer(room, async () => {}, [0]);
+      expect(podIn(room.snapshot()).view).toMatchObject({ primary, epoch });
+    }));
 });
+
+test("sites that all fall silent while the clients stay are not a lost class for long", () =>
+  inActWithClients(async (room) => {
+    const { members } = podIn(room.snapshot()).view;
+    for (const phone of room.phones) if (members.includes(phone.site)) phone.setOffline(true);
+    await room.time.sleep(15_000);
+    expect(projectorOf(room.snapshot())).not.toContain(lostContact);
+  }));
 
 test.each([1, 2])(
   "the primary of %i students and a bot gets no extra time if it goes offline alone",
