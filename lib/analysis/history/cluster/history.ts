@@ -52,6 +52,8 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
   let start = healthyCondition(sites);
   let knownCondition = start;
   let timeline: readonly Condition[] = [];
+  /** No event has arrived since `timeline` was brought up to date. */
+  let isTimelineCurrent = false;
   let lastFaultMs: number | null = null;
   let resetMs = -Infinity;
   let evictedFailovers = 0;
@@ -99,6 +101,8 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
   }
 
   function conditions(): readonly Condition[] {
+    if (isTimelineCurrent) return timeline;
+    isTimelineCurrent = true;
     const all = [...absences.resolved().flatMap((absence) => absence.faults), ...faults].sort(
       (a, b) => a.atMs - b.atMs,
     );
@@ -148,6 +152,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     sites: sites as readonly SiteId[],
     sitesAt,
     add(event: TraceEvent): void {
+      isTimelineCurrent = false;
       absences.add(event);
       const fault = faultIn(event);
       const note = noteIn(event);

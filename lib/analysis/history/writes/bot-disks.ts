@@ -5,7 +5,6 @@ import type { Write } from "./write";
 
 /** Counts those of the `lost` writes whose last copy went in this way, if any did. */
 export function botLossesIn(lost: readonly Write[], history: ClusterHistory): { lostWithBots?: number } {
-  if (lost.length === 0) return {};
   const wiped = history.conditions().flatMap(({ fault }) => (fault?.isServerRestart ? fault : []));
   const wentWithBot = ({ holders, formerHolders, atMs }: Write) =>
     holders.size === 0 && wiped.some((fault) => fault.site === formerHolders.at(-1) && fault.atMs >= atMs);
