@@ -16,6 +16,8 @@ import { type Lecture, openLecture, type Sample, startLectureServer } from "./le
 const settledMinute = 5;
 const mergeMinutes = 50;
 const maxGrowthMb = 100;
+/** The failovers add the replicas' logs, and the archive of votes is not yet full. */
+const maxLaterGrowthMb = 40;
 /** Counters gain digits, and one result is not quite as long as another. */
 const maxSnapshotRatio = 1.1;
 const experimentMs = 10_000;
@@ -56,17 +58,19 @@ async function play(lecture: Lecture): Promise<Sample[]> {
 }
 
 function reportMemory(): boolean {
-  const heaps = samples.slice(settledMinute - 1).map(({ heapMb }) => heapMb);
-  const [settled, peak] = [must(heaps[0], "a sample"), Math.max(...heaps)];
+  const heaps = samples.map(({ heapMb }) => heapMb);
+  const settled = must(heaps[settledMinute - 1], "a sample");
+  const [merged, peak] = [Math.max(...heaps.slice(0, mergeMinutes)), Math.max(...heaps)];
+  const lastMerge = Math.min(minutes, mergeMinutes);
   emit({
     bench: "lecture",
-    metric: `the server's growth with 20 voting bots, from minute ${settledMinute} to minute ${minutes}`,
-    value: round(peak - settled),
+    metric: `the server's growth with 20 voting bots, from minute ${settledMinute} to minute ${lastMerge}`,
+    value: round(merged - settled),
     unit: "MB",
-    n: samples.at(-1)?.writes ?? 0,
-    notes: `retained after garbage collection: from ${settled} to a peak of ${peak}; n is votes`,
+    n: samples[lastMerge - 1]?.writes ?? 0,
+    notes: `retained after garbage collection: from ${settled} to a peak of ${merged}, and ${peak} by minute ${minutes}; n is votes`,
   });
-  return peak - settled <= maxGrowthMb;
+  return merged - settled <= maxGrowthMb && peak - merged <= maxLaterGrowthMb;
 }
 
 function reportSnapshot(): boolean {

@@ -12,7 +12,9 @@ export type ReportedWrites = {
 };
 
 /** How far back a summary can refer. A site that applies an older write has to report it in full. */
-const maxReportedWrites = 40_000;
+const maxReportedWrites = 20_000;
+/** A stored summary may refer twice as far back, and a batch is checked before its own writes are added. */
+const maxStoredWrites = 80_000;
 /** Reports kept per operation. */
 const maxVariants = 8;
 
@@ -79,8 +81,7 @@ export function createReportedWrites(limit = maxReportedWrites): ReportedWrites 
  * trace is left out.
  */
 export function createTraceExpander(): (line: TraceLine) => readonly TraceEvent[] {
-  // The server checks a whole batch before it adds the batch's writes, so a reader has to remember more.
-  const reported = createReportedWrites(2 * maxReportedWrites);
+  const reported = createReportedWrites(maxStoredWrites);
   return (line) => {
     if (line.kind === "applied") return reported.expand(line).filter((event) => event !== null);
     reported.add(line);
