@@ -5,9 +5,10 @@ import type { Write } from "./write";
 
 /** Counts those of the `lost` writes whose last copy went in this way, if any did. */
 export function botLossesIn(lost: readonly Write[], history: ClusterHistory): { lostWithBots?: number } {
-  const wiped = history.conditions().flatMap(({ fault }) => (fault?.isServerRestart ? fault : []));
+  const wiped = history.conditions().filter(({ fault }) => fault?.isServerRestart);
   const wentWithBot = ({ holders, formerHolders, atMs }: Write) =>
-    holders.size === 0 && wiped.some((fault) => fault.site === formerHolders.at(-1) && fault.atMs >= atMs);
+    holders.size === 0 &&
+    wiped.some((each) => each.fault?.site === formerHolders.at(-1) && each.atMs >= atMs);
   const lostWithBots = lost.filter(wentWithBot).length;
   return lostWithBots > 0 ? { lostWithBots } : {};
 }
