@@ -45,8 +45,6 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
     const outageEnds = outagesDuring(each, evidence).map(({ firstOkMs }) => firstOkMs ?? Infinity);
     return { fromMs: each.fromMs, toMs: Math.max(each.toMs, ...outageEnds) };
   }
-  const heldUpPromotion = (each: EndedFault, { promotedMs }: Takeover) =>
-    promotedMs >= each.toMs && promotedMs <= extendToRecovery(each).toMs;
   const reported = findEndedFaults(evidence).filter(
     (each) =>
       !(each.isCut && partitions.some((partition) => isDuring(periodOf(partition), each.fromMs))) &&
@@ -54,6 +52,9 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
       !takeovers.some(({ cause }) => cause === each.fault) &&
       !recoveries.some(({ atMs }) => isDuring(extendToRecovery(each), atMs)),
   );
+  const recoveredMs = new Map(reported.map((each) => [each, extendToRecovery(each).toMs]));
+  const heldUpPromotion = (each: EndedFault, { promotedMs }: Takeover) =>
+    promotedMs >= each.toMs && promotedMs <= (recoveredMs.get(each) ?? each.toMs);
   const faults = reported.filter((each) => !ownTakeovers.some((change) => heldUpPromotion(each, change)));
   const endedWith = (partition: Partition) =>
     faults.filter((each) => each.fromMs >= partition.sinceMs && endTogether(each, periodOf(partition)));
