@@ -14,6 +14,10 @@ test.each([1, 4, 5, 6].map((seed) => ({ seed, hasServerFaults: seed === 6 })))(
   },
 );
 
+test("a class goes on after its teacher jumps to the result on screen (seed 771217)", async () => {
+  expect((await playClass({ lesson, seed: 771217 })).violations).toEqual([]);
+});
+
 async function play(seed: number) {
   const story: string[] = [];
   const { violations } = await playClass({

@@ -245,6 +245,8 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   function checkAct(before: LabSnapshot, tookMs: number | null): void {
     const shown = snapshot.lesson?.act;
     if (shown == null || shown.isReview) return;
+    // Going back to the result on screen ends its run, and keeps the result.
+    if (shown.step === "explain" && snapshot.pods.length === 0 && result() !== null) return;
     const act = runs.find(({ isOpen }) => isOpen)?.act;
     if (act?.id !== shown.id) ledger.broke("continues", `${shown.id} has begun without its pod`);
     else if (
