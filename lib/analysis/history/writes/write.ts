@@ -80,7 +80,7 @@ export type Write = {
 /** All writes of a run, by the operation's id, in the order in which they were accepted. */
 export type Writes = ReadonlyMap<string, Write>;
 
-/** Shared, since most of the 20,000 tracked writes have neither. */
+/** Shared to save memory: most writes have no read context and no former holder. */
 const nothingRead: Vector = {};
 const nobody: readonly string[] = [];
 

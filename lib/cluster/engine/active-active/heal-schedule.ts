@@ -30,7 +30,7 @@ export function createHealSchedule(site: Site, replica: ReplicaState): HealSched
   const requests = new Map<SiteId, Vector>();
   /** What this site had as the heal began. Peers that do not ask were on its side, and so had the same. */
   let ours: Vector = {};
-  /** All that this site or any request has shown. */
+  /** The merge of `ours` and every request's version vector. */
   let latest: Vector = {};
   let startMono = Number.NEGATIVE_INFINITY;
   let sent = 0;

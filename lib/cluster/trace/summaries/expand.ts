@@ -13,7 +13,7 @@ export type ReportedWrites = {
 
 /** How far back a summary can refer. A site that applies an older write has to report it in full. */
 const maxReportedWrites = 20_000;
-/** A stored summary may refer twice as far back, and a batch is checked before its own writes are added. */
+/** A stored summary may refer back 40,000 writes, plus those of its own batch, so a reader remembers more. */
 const maxStoredWrites = 80_000;
 /** Reports kept per operation. */
 const maxVariants = 8;
