@@ -1,4 +1,4 @@
-import { covers } from "../../cluster/clock/vector";
+import { covers, emptyVector } from "../../cluster/clock/vector";
 import { authorOf } from "../../cluster/merge/write";
 import { type Arrival, isArrival } from "../../cluster/trace/outcomes";
 import { createRecent } from "../../kernel/recent";
@@ -48,8 +48,6 @@ export type DroppedVote = Pick<DropCause, "kind" | "loser" | "winner"> & {
   readonly atMs: number;
 };
 
-const nothingSeen: Vector = {};
-
 /** Replays every `increment` as a read-modify-write of the latest total at its site. One total per key survives. */
 export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => false): VotesUnderLww {
   /** A vote that replicates after a long partition must not be taken for a new one whose author is silent. */
@@ -58,7 +56,7 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
   const votes = createRecent<string, Vote>(maxTrackedWrites, (vote) => {
     const { over = null } = vote;
     vote.over = over === null || isNeeded(over.op) ? over : (over.over ?? null);
-    vote.shadow = nothingSeen;
+    vote.shadow = emptyVector;
     evicted.set(vote.op, vote);
   });
   const shownAt = new Map<string, Map<string, Vote>>();

@@ -1,5 +1,8 @@
 import type { Vector } from "../../protocol/vector";
 
+/** Shared, since thousands of retained events and writes have nothing in theirs. */
+export const emptyVector: Vector = {};
+
 /** Pointwise maximum of two version vectors. Returns `a` itself if `b` adds nothing. */
 export function mergeVectors(a: Vector, b: Vector): Vector {
   let merged: Record<string, number> | null = null;

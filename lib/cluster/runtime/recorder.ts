@@ -2,8 +2,8 @@ import { messageBytes } from "../../kernel/json";
 import type { NodeId, SiteId } from "../../protocol/ids";
 import type { CausalStamp, SiteMessage } from "../../protocol/site/message";
 import type { TraceBody, TraceEvent } from "../../protocol/trace";
-import type { Vector } from "../../protocol/vector";
 import { receiveHlc, sendHlc, zeroHlc } from "../clock/hlc";
+import { emptyVector } from "../clock/vector";
 import type { Timing } from "../net/timing";
 import { changesData, isCompletion } from "../trace/outcomes";
 import { isElectionMessage, maxDetailedSites } from "../trace/summaries/summarise";
@@ -40,7 +40,6 @@ type RecorderOptions = Omit<ShippingOptions, "onTick"> & {
   readonly onSkipped: (name: "TRACE_RATE" | "TRACE_FULL") => void;
 };
 
-const emptyVector: Vector = {};
 const linkEventsPerSec = 40;
 const linkEventsBurst = 120;
 

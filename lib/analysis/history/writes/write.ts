@@ -1,5 +1,5 @@
 import { coversWrite } from "../../../cluster/clock/causal-context";
-import { covers } from "../../../cluster/clock/vector";
+import { covers, emptyVector } from "../../../cluster/clock/vector";
 import { authorOf } from "../../../cluster/merge/write";
 import type { Arrival, Completion, EventOf } from "../../../cluster/trace/outcomes";
 import type { Json } from "../../../kernel/json";
@@ -80,13 +80,12 @@ export type Write = {
 /** All writes of a run, by the operation's id, in the order in which they were accepted. */
 export type Writes = ReadonlyMap<string, Write>;
 
-/** Shared to save memory: most writes have no read context and no former holder. */
-const nothingRead: Vector = {};
+/** Shared to save memory: most writes have no former holder. */
 const nobody: readonly string[] = [];
 
 /** Creates the record of the `n`th write from the first event that mentions it. */
 export function writeIn(event: Arrival, n: number, era: Era | null): Write {
-  const { op, key, f, arg, shadow, wallMs, lww, atMs, errMs, stream, position, read = nothingRead } = event;
+  const { op, key, f, arg, shadow, wallMs, lww, atMs, errMs, stream, position, read = emptyVector } = event;
   return {
     n,
     op,
