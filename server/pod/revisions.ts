@@ -41,7 +41,8 @@ export function createRevisions({ nowMs, madeAtMs, stamp }: Options) {
     /** A candidate `isDue` until its `derive` is called, and again once it is touched. */
     track(candidates: readonly Candidate[]) {
       const keys = candidates.map((each) => JSON.stringify(each));
-      for (const key of derived.keys()) if (!keys.includes(key)) derived.delete(key);
+      const current = new Set(keys);
+      for (const key of derived.keys()) if (!current.has(key)) derived.delete(key);
       return candidates.map((candidate, i) => {
         const key = keys[i] ?? "";
         const last = derived.get(key);

@@ -41,7 +41,7 @@ export type Evidence = Pick<
   | "mechanisms"
 > & {
   readonly nowMs: number;
-  /** In the order in which they ended. */
+  /** In the order in which they began. */
   readonly requests: readonly WriteRequest[];
   /** When the oldest write that still waits for its answer was made. */
   readonly pendingSinceMs: number;
