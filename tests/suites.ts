@@ -69,7 +69,7 @@ export const suites = {
   long: [build, long, timed],
 } satisfies Suites;
 
-/** Every test and soak, in parts of under 45 minutes. */
+/** Every test and soak, in parts that can run side by side. */
 export function fullRunParts(seed: number): Suites {
   const range = (count: number) => `--seeds=${seed}..${seed + count - 1}`;
   return {

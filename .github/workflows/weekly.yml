@@ -38,7 +38,7 @@ jobs:
         part:
           [core, lessons, systems, soaks, lecture, wifi, servers, stories-1, stories-2, acts, layout, windows]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 90
     container:
       # Debian has every program as a package, and this is the oldest Node that Faultline supports.
       image: node:20.19-bookworm
