@@ -5,8 +5,8 @@ import type { TraceBody } from "../../lib/protocol/trace";
 import type { SeatState } from "../lab/state";
 
 /**
- * In a blackout the lab server has lost all its students at once, because it slept, restarted or dropped off the
- * network. That says nothing about their sites, so failure detection and the lesson wait until they are back.
+ * In a blackout the lab server has lost every student's site at once, as it does when it sleeps, restarts or drops off
+ * the network. That says nothing about the sites, so failure detection and the lesson wait until they are back.
  */
 export type Blackout = {
   readonly recordContact: (site: SiteId) => void;

@@ -156,7 +156,7 @@ test("a silent drop in an act is noticed, and not blamed on the phones", async (
   await tunnel.cutSilently();
   await expect(page.getByText("The tunnel is down, so phones cannot")).toBeVisible({ timeout: 60_000 });
   expect(tunnel.server.stdout()).toContain("The tunnel has dropped");
-  await expect(page.getByText("Our lab server has lost contact with you")).toBeVisible();
+  await expect(page.getByText("Our lab server has lost contact with your sites")).toBeVisible();
   await expect(page.getByText(/unlock (your|their) phone/i)).toHaveCount(0);
 });
 

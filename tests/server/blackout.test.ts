@@ -92,7 +92,7 @@ const podIn = ({ pods }: LabSnapshot) => must(pods[0], "a pod");
 const projectorOf = (lab: LabSnapshot) =>
   textOf(createElement(ScreenView, { lab, server: "connected", origin: "http://lab.test" }));
 const failoversIn = (lab: OpenLab) => lab.experiments().map(({ result }) => result.failover);
-const lostContact = "The lab server lost contact with the class";
+const lostContact = "The lab server lost contact with the students’ sites";
 
 const inActWithClients = (script: Parameters<typeof inAct>[1]) =>
   inAct(
@@ -219,11 +219,13 @@ describe.each(Object.entries(absences))("when %s", (_, absence) => {
     }));
 });
 
-test("sites that all fall silent while the clients stay are not a lost class for long", () =>
+test("sites that all fall silent while the clients stay are named, and not waited for long", () =>
   inActWithClients(async (room) => {
     const { members } = podIn(room.snapshot()).view;
     for (const phone of room.phones) if (members.includes(phone.site)) phone.setOffline(true);
-    await room.time.sleep(15_000);
+    await room.time.sleep(5_000);
+    expect(projectorOf(room.snapshot())).toContain(lostContact);
+    await room.time.sleep(10_000);
     expect(projectorOf(room.snapshot())).not.toContain(lostContact);
   }));
 

@@ -3,7 +3,7 @@ import { cityOf, listOf } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 
-export const blackoutText = "The lab server lost contact with the class.";
+export const blackoutText = "The lab server lost contact with the students’ sites.";
 
 /** The sites that the situation's reason names. */
 export function sitesInReason({ sites, situation }: SeatPod): SeatPod["sites"] {

@@ -26,7 +26,7 @@ export type Presence = z.infer<typeof presenceSchema>;
 const reasonSchema = z.object({
   kind: z.enum([
     "starting",
-    /** The lab server has lost contact with the class, and is waiting for these sites to reconnect. */
+    /** The lab server has lost contact with the students' sites, and is waiting for these sites to reconnect. */
     "blackout",
     "balancer",
     /** Running sites lack the data, and only these absent ones may have all of it. */

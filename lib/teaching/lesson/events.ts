@@ -58,7 +58,7 @@ export type Progress = {
   readonly phones?: {
     /** Sites that are running and whose heartbeats are on time. */
     readonly awake: readonly SiteId[];
-    /** The lab server has lost the whole class, so the other fields say nothing about the students. */
+    /** The lab server has lost every student's site, so the other fields say nothing about the students. */
     readonly isBlackedOut?: true;
     /** Sites that announced their shutdown, which a sleeping phone never does. */
     readonly shutDown: readonly SiteId[];

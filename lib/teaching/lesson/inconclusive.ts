@@ -15,7 +15,7 @@ const explanations: Readonly<Record<Inconclusive, string>> = {
 };
 
 export function describeInterruption({ waitedForStore }: Waits): string {
-  const what = waitedForStore ? "could not write to its disk" : "lost contact with the class";
+  const what = waitedForStore ? "could not write to its disk" : "lost contact with the students’ sites";
   return `The lab server ${what} during this act.`;
 }
 

@@ -145,7 +145,8 @@ function teacherScript(polled: Polled): string {
 
 function scriptWhilePlaying(act: Act, run: PlayingRun): string {
   if (run.refusal !== undefined && run.manualStep === null) return run.refusal;
-  if (run.blockedBy === "blackout") return "Our lab server has lost contact with you. Keep the page open.";
+  if (run.blockedBy === "blackout")
+    return "Our lab server has lost contact with your sites. Keep the page open.";
   const blocker = shownBlocker(run);
   if (blocker !== null) return describeBlocker(blocker).say;
   if (run.manualStep !== null) return requests[run.manualStep.do];

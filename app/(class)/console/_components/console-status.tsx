@@ -88,8 +88,7 @@ export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) 
 function statusText({ lab, pod, server, latest }: ConsoleStatusProps, trouble: string | null): string {
   if (server === "away") return "The lab server is unreachable. Reconnecting…";
   if (latest?.state === "refused") return `That did not work. ${latest.note}`;
-  if (pod?.situation.reason?.kind === "blackout")
-    return `${blackoutText} Waiting for the sites to reconnect…`;
+  if (pod?.situation.reason?.kind === "blackout") return `${blackoutText} Waiting for them to reconnect…`;
   if (lab.frozen) return ["The class is paused.", ...(pod?.result?.headline ?? [])].join(" ");
   // Lesson commands have no text, because the lesson plan already shows their effect.
   const hasActionText = latest !== undefined && latest.text !== "";

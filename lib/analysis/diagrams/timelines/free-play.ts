@@ -37,7 +37,7 @@ export function takeoverTimeline(run: FreeRun, change: ExplainedChange, regained
     if (serverCause === "restart")
       return `${restartText} ${to} took over from ${from}, which was one of them`;
     if (serverCause === "blackout")
-      return `The lab server lost contact with the class, and ${to} took over before ${from} had reconnected`;
+      return `The lab server lost contact with the students’ sites, and ${to} took over before ${from} had reconnected`;
     if (isElected) return `A majority elected ${to} in place of ${from}`;
     if (wasPrimary) return `${to} had never stepped down, and took the role back from ${from}`;
     if (!verdict) return `${to} took over from ${from}`;

@@ -138,7 +138,7 @@ export function createClusterHistory(given: readonly SiteId[], limit = 4_000) {
     );
   }
 
-  /** True if the lab server was down or had lost the class, or the room was empty, for part of this time. */
+  /** True if the lab server was down or in a blackout, or the room was empty, for part of this time. */
   function wasInterrupted(fromMs: number, toMs: number): boolean {
     const departures = absences.all().flatMap(({ fromMs: ms }) => (ms > fromMs && ms < toMs ? ms : []));
     const wasBlackedOut = reports.wasBlackedOut(fromMs, toMs);

@@ -93,7 +93,7 @@ function explainFailover({ from, trigger }: Failover, nameOf: NameOf): Sentence 
     timeout: `${old}’s heartbeats stopped, so the cluster had to wait for a timeout.`,
     release: `${old} gave up its lease as it closed, so nobody waited for a timeout.`,
     operator: `${old} was replaced by hand.`,
-    "lab-server": `The lab server lost contact with the class, and ${old} was replaced before it had reconnected.`,
+    "lab-server": `The lab server lost contact with the students’ sites, and ${old} was replaced before it had reconnected.`,
     "server-restart": `${restartText} ${old} was one of them.`,
     storage: "The promotion had to wait, because the lab server could not write to its disk.",
   };
