@@ -130,7 +130,7 @@ describe.each(Object.entries(absences))("when %s", (_, absence) => {
         { from: "mumbai", trigger: "lab-server", tookMs: "not-measured" },
       ]);
       expect(commentaryOf(lab.pod()).detail).toBe(
-        `${lostContact}, and Mumbai was replaced before it had reconnected. The outage was not timed, because the lab server was unavailable for part of it.`,
+        `${lostContact}, and Mumbai was replaced before it had reconnected. The outage was not timed, because the lab server could not observe all of it.`,
       );
       const pictures = lab.experiments()[0]?.mechanisms;
       expect(pictures?.[0]).toMatchObject({
@@ -257,6 +257,19 @@ test("[C14] bots wait a minute for a class that has gone, and then carry on", ()
     expect(lab.pod().view.primary).toBe("mumbai");
     await lab.time.sleep(15_000);
     expect(failoversIn(lab)).toMatchObject([{ to: bot.site, trigger: "lab-server" }]);
+  }));
+
+test("a primary that has lost only the lab server is not drawn in a role that it may have given up", () =>
+  inOpenLab({ preset: "postgres-async", students: 2 }, async (lab) => {
+    await seat(lab, true);
+    await lab.time.sleep(5_000);
+    cutOff(lab);
+    await lab.time.sleep(75_000);
+    const drawn = () => JSON.stringify(lab.experiments()[0]?.mechanisms[0]);
+    expect(drawn()).toContain('"no contact"');
+    expect(drawn()).not.toMatch(/two primaries|"primary, cut off"/);
+    await suffer(lab, async () => {}, [0]);
+    expect(drawn()).toContain('"fenced');
   }));
 
 test("an act that stops every student's site is marked, although the paused ones take a moment to resume", () => {

@@ -143,8 +143,11 @@ function draw(
 
 /** A site that is cut off keeps its role here, because a primary that carries on alone is what loses writes. */
 function stateLane({ history, nameOf }: FreeRun, site: string, labels = stopLabels): Lane {
+  const absence = history.absences().find((each) => each.site === site && each.toMs === null);
   const steps = history.momentsOf(site).flatMap(({ atMs, role, stop, condition }): Step[] => {
     if (stop !== null) return [[atMs, "idle", labels[stop]]];
+    // Only its own trace says whether it has stepped down, and that comes with its return.
+    if (absence && atMs >= absence.fromMs) return [[atMs, "idle", noContact]];
     if (role === null) return [[atMs]];
     const mode = history.views().findLast((view) => view.atMs <= atMs)?.mode ?? "";
     const label = `${roleName(role, mode)}${isCutOff(site, condition) ? ", cut off" : ""}`;

@@ -36,7 +36,7 @@ export function summaryOf(experiment: Outcome, nameOf: NameOf): Summary {
     ...explainJointFault(result, nameOf),
     ...detail,
     result.outage?.downMs === notMeasured &&
-      "The outage was not timed, because the lab server was unavailable for part of it.",
+      "The outage was not timed, because the lab server could not observe all of it.",
     mayHaveSaved.length > 0 && describeUnseenWrites(mayHaveSaved.map(nameOf), lost, unit),
   ];
   const outside = formatCount(droppedBefore, "concurrent vote");
@@ -206,7 +206,8 @@ export function describeLww({ bySide, isByUpdates }: Merge): string {
       : "was written last";
   const sentences = [
     winner && `${describeTotalOf(winner.name)} ${why}.`,
-    overwritten > 0 && `Even within a side, this rule drops simultaneous votes: ${overwritten} here.`,
+    overwritten > 0 &&
+      `Even within a side, this rule drops simultaneous votes: ${overwritten} of those lost.`,
   ];
   return sentences.filter(Boolean).join(" ");
 }
