@@ -121,6 +121,18 @@ test("a primary that has fallen silent is blue only until it is replaced", () =>
     expect(read(withSilentMumbai()).blue).toEqual([successor?.city]);
   }));
 
+test("a panel's data is not that of a primary whose last heartbeat is out of date", () =>
+  inOpenLab({ preset: "postgres-async", students: 8 }, async (lab) => {
+    await lab.vote(0);
+    const [earlier] = lab.pod().sites;
+    await lab.vote(1, 2);
+    await lab.time.sleep(2_000);
+    const { sites, ...pod } = seated(lab, sitesOf(lab, ...range(0, 4)));
+    const stale = { presence: "reconnecting", holding: earlier?.holding } as const;
+    const { summaries } = read({ ...pod, sites: sites.map((site, i) => (i ? site : { ...site, ...stale })) });
+    expect(summaries.map((text) => /Votes ?(\d+)/.exec(text)?.[1])).toEqual(["3", "3"]);
+  }));
+
 test.each(["offline", "cut off"])(
   "sites that are each %s stay in their panel, and merge as one block",
   (state) =>

@@ -121,10 +121,11 @@ function shownAmong(connected: Sites, all: Sites, pod: PodSnapshot): PodSiteSnap
     if (row === undefined || (row.isUnknown && connected.length > 0)) return -1;
     return row.parts.reduce((sum, { count }) => sum + count, row.before);
   }
-  const [fullest = null] = (connected.length > 0 ? connected : all).toSorted(
-    (a, b) => writesAt(b) - writesAt(a),
-  );
-  return (hasLog ? newestPrimaryOf(connected) : undefined) ?? fullest;
+  // The data of a site that is reconnecting is from its last heartbeat.
+  const heard = connected.filter(({ presence }) => presence !== "reconnecting");
+  const current = heard.length > 0 ? heard : connected;
+  const [fullest = null] = (current.length > 0 ? current : all).toSorted((a, b) => writesAt(b) - writesAt(a));
+  return (hasLog ? newestPrimaryOf(current) : undefined) ?? fullest;
 }
 
 function describeAbsent(sites: Sites, isolated: Sites, pod: PodSnapshot): string {
