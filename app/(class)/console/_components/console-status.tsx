@@ -32,15 +32,18 @@ const slideTexts = {
 };
 const outageHeadline = "Nobody can write.";
 
-/** The latest action, until the lesson advances, a tab leaves or returns, or the cluster has new trouble. */
+/** The latest action, until the lesson advances, a tab leaves or returns, or the cluster has news. */
 export function useCurrentAction(lab: LabSnapshot, pod: PodSnapshot | null, latest: Action | undefined) {
   const absentCount = lab.cities.filter(({ isHere }) => !isHere).length;
   const at = `${pod?.id} ${lab.lesson?.act?.step} ${lab.teacher?.next} ${absentCount}`;
   const trouble = troubleOf(lab, pod);
-  const current = { id: latest?.id, at, trouble, isOutdated: false };
+  const current = { id: latest?.id, at, trouble, result: pod?.result?.id, isOutdated: false };
   const [action, setAction] = useState(current);
+  // Trouble can change every second, which would leave no time to read a refusal.
   const hasNews =
-    trouble !== null && trouble !== action.trouble && latest?.state === "done" && latest.note === null;
+    latest?.state === "refused"
+      ? current.result !== undefined && current.result !== action.result
+      : trouble !== null && trouble !== action.trouble && latest?.state === "done" && latest.note === null;
   if (action.id !== latest?.id) setAction(current);
   else if (!action.isOutdated && (action.at !== at || hasNews)) setAction({ ...action, isOutdated: true });
   return action.isOutdated ? undefined : latest;
@@ -62,12 +65,13 @@ export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) 
     { lab, pod, server, latest: isExplained ? undefined : latest },
     troubleOf(lab, pod),
   );
+  const faults = pod && describeFaults(pod);
   const detail =
     pod &&
     (text.startsWith(outageHeadline)
       ? describeOutageReason(pod)
       : pod.result
-        ? `${pod.result.detail} ${describeFaults(pod) ?? ""}`
+        ? [pod.result.detail, faults && `Now: ${faults}`].filter(Boolean).join(" ")
         : describeData(pod));
   return (
     <div data-result={pod?.result?.kind}>

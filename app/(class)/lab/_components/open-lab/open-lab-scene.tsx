@@ -138,8 +138,8 @@ function Story({
   const pod = view.server === "connected" ? view.podSnapshot : null;
   const result = pod?.result;
   const outcome = result?.headline.join("\n");
-  // A phone that has a part to play says that first.
-  const told = result && (situation.is === "plain" ? result.detail : outcome);
+  // A phone that has a part to play says that first, and the result may be from long before.
+  const told = result && (situation.is === "plain" ? result.detail : `Experiment ${result.id}: ${outcome}`);
   const news =
     told ??
     (situation.is === "dark" ? null : ((pod && describeData(pod)) ?? describeOthers(past, view, nameOf)));
