@@ -375,3 +375,11 @@ test("closing Details does not bring back an earlier action's headline", async (
   await page.getByRole("button", { name: "Close", exact: true }).click();
   await expect(headline).toBeVisible();
 });
+
+test("a report's full link opens in the tab that refused it without its token", async ({ page, server }) => {
+  const lab = await createLab(server, { oneCluster: true });
+  await page.goto(`${server.origin}/report/${lab.code}`);
+  await expect(page.getByText("There is no report at this address")).toBeVisible();
+  await page.goto(`${page.url()}#${reportToken(lab)}`);
+  await expect(page.getByRole("link", { name: "Watch the replay" })).toBeVisible();
+});

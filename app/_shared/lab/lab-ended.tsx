@@ -1,3 +1,4 @@
+import { useEffect } from "react";
 import type { ApiError } from "@/lib/protocol/lab/api-error";
 import { Button, buttonClass } from "../ui/button";
 import { MessagePage } from "../ui/message-page";
@@ -18,11 +19,18 @@ export function LabEnded() {
   );
 }
 
+const reload = () => location.reload();
+
 /** Retries by reloading, which keeps the key or token in the fragment. */
 export function RetryActions() {
+  // A corrected link may differ only in its fragment, and browsers do not load the page again for that.
+  useEffect(() => {
+    addEventListener("hashchange", reload);
+    return () => removeEventListener("hashchange", reload);
+  }, []);
   return (
     <>
-      <Button tone="main" onClick={() => location.reload()}>
+      <Button tone="main" onClick={reload}>
         Try again
       </Button>
       <a href="/" className={buttonClass("plain", "normal")}>
