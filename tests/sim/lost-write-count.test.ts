@@ -53,6 +53,8 @@ test.each([
   ["a primary that is offline may go on saving after an order to crash", 211_975],
   ["an erasure is lost to a write that arrives once its tombstone has been forgotten", 243_775],
   ["an erasure is lost if restarted sites take back the value that it emptied", 132105345],
+  ["a site that takes over while it is being rebuilt has none of its earlier writes", 644806964],
+  ["a write that comes back past a concurrent erasure is kept, whatever an absent site shows", 644806680],
 ])("%s (seed %i)", async (_, seed) => {
   expect((await judgeSeed(seed)).finding.faults).toEqual([]);
 });

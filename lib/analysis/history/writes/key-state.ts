@@ -60,9 +60,10 @@ export function isBehind(write: Write, successors: readonly Write[], byId: Write
   const { f, beatenAt, lostTo } = write;
   for (const op of beatenAt.values()) {
     const other = byId.get(op);
+    if (other === undefined) return true;
     // A site that has left does not know that the write has come back, past a collected tombstone.
-    const isUndone = other !== undefined && successors.includes(other) && other.lostTo.has(write.op);
-    if (other === undefined || (canBeat(other, write) && !isUndone)) return true;
+    const mayBeTombstone = successors.includes(other) || (canEmpty(other.f) && !canEmpty(f));
+    if (canBeat(other, write) && !(mayBeTombstone && other.lostTo.has(write.op))) return true;
   }
   return f === "delete" && [...lostTo].some((other) => successors.every(({ op }) => op !== other));
 }

@@ -37,8 +37,9 @@ export function createSurvivingLog({ writes, away, isVrrp, onChange }: Sources) 
 
   /** True if a log ending at `end` contains the position. Each earlier epoch is truncated where the next began. */
   function isWithin(place: Position, end: Position): boolean {
+    if (place.lsn > end.lsn) return false;
     const before = place.epoch < end.epoch ? starts.get(end.epoch) : undefined;
-    return before ? isWithin(place, before) : place.epoch <= end.epoch && place.lsn <= end.lsn;
+    return before ? isWithin(place, before) : place.epoch <= end.epoch;
   }
 
   /** A primary may have a write that it has not traced: one from a full sync, or its own while its trace is late. */
