@@ -25,6 +25,12 @@ test.each([
   ["a read during a drain asks the key's usual owners", "quorum R+W>N, turnover", 50347],
   ["monitors renew an epoch that a promotion left behind", "redis-sentinel, turnover", 70148],
   ["a lone site's restart keeps what routed clients wrote", "active-active siblings, turnover", 266851716],
+  ["a seed need not keep a key that it has handed to its owners", "consul, turnover", 153603936],
+  [
+    "the operator gives up a newcomer that never got through",
+    "consensus, a core healed, turnover",
+    153604000,
+  ],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(
     turnoverRows.find((each) => each.name === name),

@@ -119,9 +119,12 @@ function brokenPromise(ending: Ending): string | null {
     event.kind === "view" && event.cluster ? durabilityOf(event.cluster) : [],
   );
   if (hasHadEmptyDisk && durabilities.includes("replicated-if-intact")) return null;
-  for (const { id, f, key, arg } of answers) {
+  for (const answer of answers) {
+    const { id, f, key, arg } = answer;
     if (f !== "put" || writesOf.get(key)?.length !== 1) continue;
-    const holder = ownersOf(key).find(({ site }) => disks.hasHeld(site, id));
+    const holder = ownersOf(key).find(
+      ({ site }) => disks.hasHeld(site, id) && !hasHandedOver(site, answer, events),
+    );
     if (holder === undefined || !isPromised(id, durabilities, disks) || followsErasedEdit(id, ending))
       continue;
     const lacking = ownersOf(key).find(({ read, onDisk }) => !isSame(read(key), arg) || !onDisk.has(id));
@@ -129,6 +132,15 @@ function brokenPromise(ending: Ending): string | null {
       return `${id} saved "${key}" and the disk of ${holder.site} survives, but ${lacking.site} lacks the write.`;
   }
   return null;
+}
+
+/** After a change to quorums, a site keeps only the keys that it owns. */
+function hasHandedOver(site: SiteId, { key, atMs }: Answer, events: readonly TraceEvent[]): boolean {
+  return events.some((event) => {
+    if (event.kind !== "view" || event.atMs < atMs || event.cluster?.mode !== "quorum") return false;
+    const { cluster, members } = event;
+    return members.includes(site) && !placementOf({ cluster, members, phase: "serving" })(key).includes(site);
+  });
 }
 
 /** Yjs never integrates an update whose predecessor is on no disk, nor any later one from the same lost disk. */

@@ -2,6 +2,7 @@ import type { SessionId, SiteId } from "../../../protocol/ids";
 import type { Outcome } from "../../../protocol/operation";
 import type { Plan } from "../../scenario/plan";
 import { healedHosts, markEndOfRun, repairAndSettle } from "../../sim/settle";
+import type { SimSite } from "../../sim/site";
 import type { World } from "../../sim/world";
 
 export const lastWriteSession = "last-write" as SessionId;
@@ -34,7 +35,10 @@ function settleWithOperator(plan: Plan, world: World): boolean {
     if (repairAndSettle({ ...plan, settleMs: Math.min(leftMs, patienceMs) }, world)) return true;
     const { cluster } = world.coordinator.view();
     const healed = healedHosts(plan, world);
-    const isDiskAbsent = world.hosts.some((host) => !healed.includes(host) && host.disk.read().length > 0);
+    // The coordinator cannot know that a newcomer which was cut off as it arrived has stored nothing.
+    const mayHaveData = ({ site, disk, isUp }: SimSite) =>
+      disk.read().length > 0 || (isUp() && plan.newcomers?.some((each) => each.site === site));
+    const isDiskAbsent = world.hosts.some((host) => !healed.includes(host) && mayHaveData(host));
     const isManual = cluster.mode === "active-passive" && ["manual", "none"].includes(cluster.failover);
     if (isDiskAbsent || isManual) world.perform({ do: "recover" });
     for (const host of healed) {
