@@ -27,6 +27,7 @@ const regressions = [
   "rds-multi-az-cluster 3 | pause C | 1.5s | offline B",
   "rds-multi-az 3 quiet | crash A | 1.5s | crash B | 8s | cut AC",
   "single 4 quiet | lose-server A",
+  "kafka 3 | lose-server A | 8s | partition B",
   "postgres-sync 3 quiet | lose-server C | 8s | lose-server A",
   "mysql-semisync 3 | lose-server A",
   "keepalived-pair 3 | cut AB | 8s | lose-server B",

@@ -50,8 +50,11 @@ export function leadsUnseen(site: SiteId, linked: readonly SiteId[], pod: PodObs
   const silentMs = sites.find((belief) => belief.site === site)?.silentMs ?? Number.POSITIVE_INFINITY;
   const hasLease = site === view.primary && silentMs < cluster.detector.timeoutMs - leaseMarginMs;
   if (usesLeases(cluster) && !hasLease) return false;
-  if (!hasSyncSet(cluster) || syncSet.length === 0) return true;
-  return peers.some((peer) => syncSet.includes(peer) && (linked.includes(peer) || follows(peer)));
+  if (!hasSyncSet(cluster)) return true;
+  const confirms = (peer: SiteId) => linked.includes(peer) || follows(peer);
+  if (syncSet.length > 0) return peers.some((peer) => syncSet.includes(peer) && confirms(peer));
+  // A set that has emptied under its successor does not release it from its own.
+  return (view.primary ?? site) === site || peers.some(confirms);
 }
 
 /** True if sites that have lost the server are enough to accept writes among themselves, unknown to the rest. */
