@@ -55,6 +55,7 @@ test.each([
   ["an erasure is lost if restarted sites take back the value that it emptied", 132105345],
   ["a site that takes over while it is being rebuilt has none of its earlier writes", 644806964],
   ["a write that comes back past a concurrent erasure is kept, whatever an absent site shows", 644806680],
+  ["a vote is kept through an absent site's votes that arrived only in a later total", 556650410],
 ])("%s (seed %i)", async (_, seed) => {
   expect((await judgeSeed(seed)).finding.faults).toEqual([]);
 });

@@ -182,7 +182,7 @@ export function outcomesForKey(
       if (outcomeOf(heir) === "erased") continue;
       const next = (children.get(heir.op) ?? []).filter((each) => outcomeOf(each) !== "erased");
       // An absent site's copy does not keep a write that the rest of the cluster has dropped.
-      const isOnlyAway = heir.isUndelivered && !write.isUndelivered && isBehind(write, [], byId);
+      const isOnlyAway = !write.isUndelivered && isStillAway(heir) && isBehind(write, [], byId);
       if (repeats(heir, write) && outcomeOf(heir) === "silentlyLost") found.push("silentlyLost");
       else if (!preservesEffect(heir, write)) found.push("overwrittenKnowingly");
       else if (isOnlyAway) found.push("silentlyLost");
@@ -193,6 +193,16 @@ export function outcomesForKey(
       }
     }
     return found;
+  }
+
+  /** A quorum store sends only a key's newest version, which delivers those that it was built on. */
+  function isStillAway(write: Write): boolean {
+    const line = new Set([write]);
+    for (const each of line) {
+      if (!each.isUndelivered) return false;
+      for (const child of children.get(each.op) ?? []) line.add(child);
+    }
+    return true;
   }
 
   // Newest first: a write mostly comes after the one that it replaced, so this order keeps the recursion shallow.
