@@ -79,8 +79,9 @@ async function play(lab: OpenLab, ledger: Ledger, random: Random): Promise<Reado
     random,
   );
   const [lockMs, wakeMs] = [between(2000, healMs - 500), between(11_000, 16_000)];
-  const isAsleep = (phone: Phone, atMs: number) =>
-    phone === sleeper && atMs > lockMs - 200 && atMs < wakeMs + 2000;
+  // Its clients rest too: a vote of theirs could time out and be stored as it wakes, and the ledger would count that.
+  const isAsleep = ({ site }: Phone, atMs: number) =>
+    site === sleeper.site && atMs > lockMs - 200 && atMs < wakeMs + 2000;
   time.after(lockMs, () => sleeper.setLocked(true));
   time.after(wakeMs, () => sleeper.setLocked(false));
   for (let n = random.below(4); n > 0; n -= 1) {
