@@ -425,6 +425,7 @@ function startCoordinator(
       isUnseen: (site) => reachability().unseen().includes(site),
       faults: () => state().faults,
       cluster: () => coordinator.snapshot().view.cluster,
+      syncSet: () => coordinator.snapshot().syncSet,
     }),
   });
   return coordinator;

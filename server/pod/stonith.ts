@@ -11,6 +11,7 @@ type StonithOptions = {
   readonly timing: Timing;
   readonly faults: () => FaultState;
   readonly cluster: () => Cluster;
+  readonly syncSet: () => readonly SiteId[];
   /** The tab is silent, or has only just been heard again. */
   readonly isUnseen: (site: SiteId) => boolean;
   readonly record: (body: TraceBody) => void;
@@ -20,11 +21,12 @@ const confirmation = z.object({ ok: z.literal(true) });
 
 /**
  * Node fencing (STONITH): makes sure that an old primary has stopped before a new one is promoted. Its tab is told to
- * crash and confirms it. A tab without a socket may still be running; where every write needs a lease, it is known to
- * be harmless once it has been gone for longer than a lease lasts. Behind an injected cut the site cannot be reached
- * either, except by a cloud provider (`managed`), which does not use its customers' network.
+ * crash and confirms it. A tab without a socket may still be running, so it counts only if it can acknowledge nothing.
+ * Behind an injected cut the site cannot be reached either, except by a cloud provider (`managed`), which does not use
+ * its customers' network.
  */
-export function createStonith({ connections, timing, faults, cluster, isUnseen, record }: StonithOptions) {
+export function createStonith(options: StonithOptions) {
+  const { connections, timing, faults, cluster, syncSet, isUnseen, record } = options;
   const goneSince = new Map<string, number>();
 
   async function crash(site: SiteId): Promise<boolean> {
@@ -37,11 +39,13 @@ export function createStonith({ connections, timing, faults, cluster, isUnseen, 
     return confirmation.safeParse(answer).success;
   }
 
-  function hasLeaseExpired(incarnationKey: string): boolean {
-    const { fencing, detector } = cluster();
+  /** Each of its writes needs a lease that has expired, or a standby that will refuse its epoch. */
+  function isHarmless(incarnationKey: string): boolean {
+    const { failover, fencing, detector } = cluster();
+    const needsStandby = failover === "managed" && fencing.includes("epoch") && syncSet().length > 0;
     const since = goneSince.get(incarnationKey) ?? timing.now();
     goneSince.set(incarnationKey, since);
-    return fencing.includes("lease-request") && timing.now() - since >= detector.timeoutMs;
+    return (needsStandby || fencing.includes("lease-request")) && timing.now() - since >= detector.timeoutMs;
   }
 
   /** Resolves to true once that incarnation is known to have stopped. */
@@ -54,7 +58,7 @@ export function createStonith({ connections, timing, faults, cluster, isUnseen, 
     const incarnationKey = `${site}#${incarnation}`;
     // A newer incarnation exists because the older one's sockets were closed by this server.
     if (seat !== null && seat.incarnation > incarnation) return true;
-    if (seat === null) return hasLeaseExpired(incarnationKey);
+    if (seat === null) return isHarmless(incarnationKey);
     goneSince.delete(incarnationKey);
     // An order would arrive only with the tab's return, when the site steps down by itself and may be promoted again.
     if (isUnseen(site)) return false;

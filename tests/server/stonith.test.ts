@@ -6,6 +6,7 @@ import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { SeatConnection } from "../../server/pod/connections";
 import { createStonith } from "../../server/pod/stonith";
+import { inOpenLab } from "./open-lab";
 
 const mumbai = "mumbai" as SiteId;
 const pune = "pune" as SiteId;
@@ -34,6 +35,7 @@ function setUp(failover: "lease" | "managed" = "lease") {
     timing: { now: () => state.now } as unknown as Timing,
     faults: () => state.faults,
     cluster: () => ({ ...cluster.value, fencing: ["lease-request", "stonith"] }),
+    syncSet: () => [],
     isUnseen: () => false,
     record: () => {},
   });
@@ -76,3 +78,27 @@ test("[C89] a disconnected tab counts as fenced once its lease must have expired
   state.now = 10_000;
   expect(await fence(mumbai, 1)).toBe(true);
 });
+
+test.each([
+  ["rds-multi-az", "is killed"],
+  ["rds-multi-az", "goes offline"],
+  ["rds-multi-az-cluster", "is killed"],
+  ["rds-multi-az-cluster", "loses only the lab server"],
+])("[C89] %s fails over, and loses no saved vote, if its primary's tab %s", (preset, fault) =>
+  inOpenLab({ preset, students: 3 }, async (lab) => {
+    const old = lab.phone(0);
+    await lab.vote(0, 1);
+    if (fault === "is killed") old.close(false);
+    else if (fault === "goes offline") old.setOffline(true);
+    else old.setNetwork({ hasServer: false });
+    let saved = 2;
+    for (let second = 0; second < 25; second += 1) {
+      const vote = old.tab()?.run({ f: "increment", key: "votes", by: 1 });
+      void vote?.then((outcome) => (saved += Number(outcome?.status === "ok")));
+      await lab.time.sleep(1_000);
+    }
+    const primary = lab.pod().sites.find(({ id }) => id === lab.pod().view.primary);
+    expect(lab.experiments().map(({ result }) => result.failover?.from)).toEqual([old.site]);
+    expect(primary?.holding?.value).toBeGreaterThanOrEqual(saved);
+  }),
+);

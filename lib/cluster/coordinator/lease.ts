@@ -174,7 +174,7 @@ export function onFenced(turn: Turn, stopped: NonNullable<PodState["stopped"]>):
   if (pod.incumbent?.primary !== stopped.site || pod.incumbent.incarnation !== stopped.incarnation) return;
   pod.stopped = stopped;
   if (member.lease?.incarnation === stopped.incarnation) member.lease = null;
-  note(turn, `${cityOf(stopped.site)} is confirmed to be powered off.`);
+  note(turn, `${cityOf(stopped.site)} can no longer acknowledge writes.`);
 }
 
 /**

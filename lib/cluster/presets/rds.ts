@@ -72,7 +72,7 @@ export const rds: readonly Preset[] = [
     ],
     leavesOut: [
       "The user guide does not say what a primary does when its standby fails. Here it continues alone, so new writes exist on only one site.",
-      "AWS does not publish how detection and fencing work. The lab's coordinator powers off the old primary out of band, even across a partition, and waits for confirmation.",
+      "AWS does not publish how detection and fencing work. The lab's coordinator powers off the old primary out of band, even across a partition, and waits for confirmation. A tab that has vanished is fenced by its standby instead.",
       "AWS turns the fenced machine into a new standby; here it must be restarted manually.",
       "Storage-level replication is not modelled: the lab ships a log instead of blocks.",
       "Connections to a failed instance break or hang until the DNS record changes (error 2013); here requests are rejected immediately.",
