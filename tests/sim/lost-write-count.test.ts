@@ -60,6 +60,15 @@ test.each([
   expect((await judgeSeed(seed)).finding.faults).toEqual([]);
 });
 
+test("a removal of nothing is not lost when the cart later fills and empties", () => {
+  const { report, keys } = play({ preset: "yjs" }, 3, [
+    at(1000, "mumbai", cart("remove", "tea")),
+    at(2000, "mumbai", cart("add", "milk")),
+    at(3000, "mumbai", cart("remove", "milk")),
+  ]);
+  expect([report.metrics.lostWrites, keys]).toEqual([0, {}]);
+});
+
 test("removing one item from a cart does not hide the loss of the others", () => {
   const { lost, keys } = play({ preset: "dynamodb-global-tables" }, 2, [
     { atMs: 1000, do: "partition", groups: [["mumbai"]] },

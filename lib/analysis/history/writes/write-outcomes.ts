@@ -341,7 +341,9 @@ function knownAmong(ops: Iterable<string>, { byId }: KeyIndex): readonly Write[]
 
 /** True if the write's effect is in the final value. Inferred from the other writes if that value is unknown. */
 function isInForce(write: Write, { version, value }: FinalKey, key: KeyIndex): boolean {
-  if (value !== undefined)
+  // An empty set or text is absent, which shows nothing about a removal from it.
+  const isMoot = version === null && (write.f === "remove" || write.f === "erase");
+  if (value !== undefined && !isMoot)
     return (siblingValuesOf(value) ?? [value]).some((each) => isVisible(write, version, each));
   return !isUndone(write, key) && !(write.f === "patch" && isBeaten(write, key));
 }
