@@ -21,9 +21,9 @@ const confirmation = z.object({ ok: z.literal(true) });
 
 /**
  * Node fencing (STONITH): makes sure that an old primary has stopped before a new one is promoted. Its tab is told to
- * crash and confirms it. A tab without a socket may still be running, so it counts only if it can acknowledge nothing.
- * Behind an injected cut the site cannot be reached either, except by a cloud provider (`managed`), which does not use
- * its customers' network.
+ * crash and confirms it. A tab without a socket may still be running, so it counts as stopped only once it can
+ * acknowledge no write. Behind an injected cut the site cannot be reached either, except by a cloud provider
+ * (`managed`), which does not use its customers' network.
  */
 export function createStonith(options: StonithOptions) {
   const { connections, timing, faults, cluster, syncSet, isUnseen, record } = options;

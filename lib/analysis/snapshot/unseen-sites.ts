@@ -53,7 +53,7 @@ export function leadsUnseen(site: SiteId, linked: readonly SiteId[], pod: PodObs
   if (!hasSyncSet(cluster)) return true;
   const confirms = (peer: SiteId) => linked.includes(peer) || follows(peer);
   if (syncSet.length > 0) return peers.some((peer) => syncSet.includes(peer) && confirms(peer));
-  // A set that has emptied under its successor does not release it from its own.
+  // The empty set may belong to a newer primary. The replaced one still waits for its own standbys.
   return (view.primary ?? site) === site || peers.some(confirms);
 }
 

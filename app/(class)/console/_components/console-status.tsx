@@ -32,7 +32,7 @@ const slideTexts = {
 };
 const outageHeadline = "Nobody can write.";
 
-/** The latest action, until the lesson advances, a tab leaves or returns, or the cluster has news. */
+/** The latest action, until the lesson advances, a tab leaves or returns, or there is new trouble or a new result. */
 export function useCurrentAction(lab: LabSnapshot, pod: PodSnapshot | null, latest: Action | undefined) {
   const absentCount = lab.cities.filter(({ isHere }) => !isHere).length;
   const at = `${pod?.id} ${lab.lesson?.act?.step} ${lab.teacher?.next} ${absentCount}`;

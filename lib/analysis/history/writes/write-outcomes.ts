@@ -195,7 +195,7 @@ export function outcomesForKey(
     return found;
   }
 
-  /** A quorum store sends only a key's newest version, which delivers those that it was built on. */
+  /** True if only absent sites have this write and all that were built on it. Any of those would deliver its effect. */
   function isStillAway(write: Write): boolean {
     const line = new Set([write]);
     for (const each of line) {
