@@ -227,7 +227,7 @@ function chooseFirst(pod: PodState, now: number): Choice {
   }
   return {
     winner: next,
-    reason: `${cityOf(next.site)} is ${founderTerm(generation)}, because ${cityOf(first.site)} did not join.`,
+    reason: `${cityOf(next.site)} is ${founderTerm(generation)}, because ${cityOf(first.site)} did not start.`,
   };
 }
 

@@ -39,7 +39,7 @@ export const nobodyClaims = "The sites have not elected a primary yet.";
 export function waitingForFirst(first: SiteId | undefined, generation: number): string {
   return first === undefined
     ? "The cluster has no sites."
-    : `Waiting for ${cityOf(first)} to join as ${founderTerm(generation)}.`;
+    : `Waiting for ${cityOf(first)} to start as ${founderTerm(generation)}.`;
 }
 
 /** Replaces the view: durable first, then recorded, then sent to everyone who is connected. */

@@ -22,7 +22,7 @@ test("[C40] the first site of the list is the first primary, even if another one
   pod.join("pune");
   pod.run(2000);
   expect(pod.view()).toMatchObject({ primary: null, epoch: 0 });
-  expect(pod.snapshot().waitingFor).toBe("Waiting for Mumbai to join as the first primary.");
+  expect(pod.snapshot().waitingFor).toBe("Waiting for Mumbai to start as the first primary.");
   pod.join("mumbai");
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
 });
@@ -35,7 +35,7 @@ test("[C40] the best available site is promoted if the first is absent for a tim
   expect(pod.view()).toMatchObject({
     primary: "pune",
     epoch: 1,
-    reason: expect.stringContaining("Mumbai did not join"),
+    reason: expect.stringContaining("Mumbai did not start"),
   });
 });
 
