@@ -197,6 +197,7 @@ export function outcomesForKey(
 
   /** True if only absent sites have this write and all that were built on it. Any of those would deliver its effect. */
   function isStillAway(write: Write): boolean {
+    if (!write.isUndelivered) return false;
     const line = new Set([write]);
     for (const each of line) {
       if (!each.isUndelivered) return false;
