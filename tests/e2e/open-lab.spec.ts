@@ -55,6 +55,8 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
   await expect(row(page, "frankfurt")).toContainText("primary, epoch 2");
   await expect(row(page, "mumbai")).toContainText(/down, \d+ s.*Votes: 2/);
   await expect(projector.locator("[data-result=failover]")).toContainText(/Frankfurt took over in \d/);
+  await expect(page.locator("[data-result=failover]")).toContainText(/Now: Mumbai/);
+  await expect(frankfurt.page().getByText(/^Experiment 1: Frankfurt took over/)).toBeVisible();
 
   await page.getByRole("radio", { name: "Active-active" }).check();
   for (const phone of phones) await expect(totalsOn(phone)).toHaveText(["0", "0"]);
@@ -83,6 +85,9 @@ test("in six actions, a class sees a failover and a merge, and the totals also h
   await expectMerge(1 + 4, 4, [5 + 5, 2 + 4]);
   await expect(mumbai.page().getByText("dropped 1 of your votes")).toBeVisible();
   await expect(tokyo.page().getByText("of your votes")).toBeHidden();
+  await page.setViewportSize({ width: 1366, height: 500 });
+  await press("1. Frankfurt took over");
+  await expect(page.getByRole("button", { name: "Back to live" })).toBeInViewport();
   const [report] = await Promise.all([
     context.waitForEvent("page"),
     page.getByRole("link", { name: "Class report" }).click(),

@@ -19,7 +19,7 @@ export function ResultControls({ lab, pod: { result }, run }: Props) {
   return (
     <div
       onClickCapture={ignoreRepeatedClick}
-      className="mb-3 flex flex-wrap items-center gap-2 rounded-2xl bg-sunken px-3 py-2 text-base"
+      className="top-0 z-10 mb-3 flex flex-wrap items-center gap-2 rounded-2xl bg-sunken px-3 py-2 text-base lg:sticky"
     >
       <p className="mr-auto">
         The class sees the result of experiment {result.id}.{" "}
