@@ -31,6 +31,7 @@ test.each([
     "consensus, a core healed, turnover",
     153604000,
   ],
+  ["a retried write survives as its earlier attempt", "mysql-semisync, turnover", 714031100],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(
     turnoverRows.find((each) => each.name === name),

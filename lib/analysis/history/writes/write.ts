@@ -185,9 +185,10 @@ export function recordCompletion(write: Write, { atMs, errMs }: Completion): voi
   write.errMs = Math.max(write.errMs, errMs);
 }
 
-/** The latest attempt of a retried write that was not discarded. The others are not in the surviving log. */
+/** The attempt of a retried write that is in the surviving log, or else the latest that may yet return to it. */
 export function survivingAttemptOf(attempts: readonly Write[]): Write | undefined {
   if (attempts.length < 2) return attempts[0];
   const latest = [...attempts].sort((a, b) => b.epoch - a.epoch);
-  return latest.find(({ discarded }) => !discarded) ?? latest[0];
+  const kept = latest.filter(({ discarded }) => !discarded);
+  return kept.find(({ absent }) => !absent) ?? kept[0] ?? latest[0];
 }
