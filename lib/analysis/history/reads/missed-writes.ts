@@ -9,6 +9,7 @@ import { faultIn, lostDiskOf } from "../cluster/faults";
 import type { CompletedOp } from "../operations";
 import type { Write } from "../writes/write";
 import { canEmpty, mergesConcurrent, preservesEffect } from "../writes/write-kind";
+import type { WriteLog } from "../writes/write-log";
 
 /** Finds reads that missed a write acknowledged, at any site, before they began. */
 export type MissedWriteFinder = {
@@ -48,7 +49,7 @@ const forceJudgeMs = 30_000;
  * have been lost; its last call for a read is final.
  */
 export function createMissedWriteFinder(
-  writeOf: (op: string) => Write | undefined,
+  writeOf: WriteLog["get"],
   onJudged: (read: CompletedOp, missedWrites: readonly string[]) => void,
 ): MissedWriteFinder {
   const saved = createRecent<string, Ack[]>(maxKeys);
@@ -118,7 +119,7 @@ export function createMissedWriteFinder(
   /** Acknowledged writes that are logged but not applied, as when a restarted site awaits the commit index. */
   function heldBackFrom({ call, end }: CompletedOp, site: string): readonly string[] {
     const version = end.kind === "ok" ? end.version : null;
-    const shown = version === null ? (seenByRemovals.get(call.key) ?? {}) : writeOf(version)?.shadow;
+    const shown = version === null ? (seenByRemovals.get(call.key) ?? {}) : writeOf(version, site)?.shadow;
     if (shown === undefined) return none;
     const all = saved.get(call.key) ?? [];
     const held: string[] = [];
@@ -134,7 +135,7 @@ export function createMissedWriteFinder(
   /** The subset of `missing` that the response did not reflect. */
   function missedBy({ call, end }: CompletedOp, site: string, missing: readonly string[]): readonly string[] {
     const version = end.kind === "ok" ? end.version : null;
-    const shown = version === null ? undefined : writeOf(version);
+    const shown = version === null ? undefined : writeOf(version, site);
     const last = lastBefore(saved.get(end.key) ?? [], call.atMs);
     // If the latest write emptied the key, a read that finds nothing is up to date.
     if (version === null && canEmpty(writeOf(last?.op ?? "")?.f ?? "")) return [];

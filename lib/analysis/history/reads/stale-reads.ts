@@ -4,8 +4,7 @@ import { authorOf, isBackground } from "../../../protocol/seat-name";
 import type { TraceEvent } from "../../../protocol/trace";
 import { createClientOps } from "../operations";
 import type { OpFilter } from "../uncounted-requests";
-import type { Write } from "../writes/write";
-import { createWriteLog } from "../writes/write-log";
+import { createWriteLog, type WriteLog } from "../writes/write-log";
 import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes";
 
 /** Tracks reads that missed a write acknowledged, at any site, before they began. */
@@ -47,7 +46,7 @@ const maxCandidates = 2_000;
  * appears.
  */
 export function createStaleReads(
-  writeOf: (op: string) => Write | undefined,
+  writeOf: WriteLog["get"],
   isLost: (op: string) => boolean,
   sinceMs: () => number,
   limit = maxCandidates,

@@ -15,7 +15,7 @@ import { isSilentConflict, outcomesForKey } from "./write-outcomes";
  */
 export type Judge = {
   readonly add: (event: TraceEvent) => void;
-  readonly write: (op: string) => Write | undefined;
+  readonly write: WriteLog["get"];
   /** The numbers of lost acknowledged writes and of writes overwritten by a concurrent one. */
   readonly counts: () => { readonly lostWrites: number; readonly silentConflicts: number };
   /** The tracked writes that `silentConflicts` counts, as of the last call to `counts` or `lost`. */

@@ -38,7 +38,8 @@ export function writesOf(events: readonly TraceEvent[]): Writes {
 /** The writes of a trace, collected event by event. */
 export type WriteLog = {
   readonly add: (event: TraceEvent) => void;
-  readonly get: (op: string) => Write | undefined;
+  /** Of a retried write, the attempt that `site` holds, or else the one that survives. */
+  readonly get: (op: string, site?: string) => Write | undefined;
   /** True for a retried write whose acknowledgement has arrived before the trace of the attempt that earned it. */
   readonly awaitsRetry: (op: string) => boolean;
   /**
@@ -90,10 +91,11 @@ export function createWriteLog(): WriteLog {
   /** Set if this generation has only ever had one member. Other sites' data is then obsolete. */
   let sole: string | undefined;
 
-  const get = (op: string) => {
-    const each = attempts.get(op);
-    return each === undefined ? undefined : survivingAttemptOf(each);
-  };
+  function get(op: string, site?: string): Write | undefined {
+    const each = attempts.get(op) ?? [];
+    const held = site === undefined ? undefined : each.findLast(({ holders }) => holders.has(site));
+    return held ?? survivingAttemptOf(each);
+  }
   function allAttempts(): Write[] {
     // `flat` takes several times as long.
     const all: Write[] = [];
