@@ -174,7 +174,9 @@ const scenarios: readonly ScenarioInput[] = [
     name: "monitors that have all lost their disks elect a primary again",
     sites: three,
     cluster: { preset: "redis-sentinel" },
-    durationMs: 40_000,
+    // With this seed the vote is split, and each further attempt comes 36 s later.
+    seed: 94603454,
+    durationMs: 200_000,
     timeline: [
       { atMs: 0, do: "crash", site: "london" },
       ...outage("lagos", 8000, 9000, "lost"),
@@ -187,7 +189,7 @@ const scenarios: readonly ScenarioInput[] = [
 test.each(scenarios.map((scenario) => [scenario.name, scenario] as const))("%s", (_, scenario) => {
   const isRaft = ["zookeeper", "consul"].includes(scenario.cluster?.preset ?? "");
   const properties = [...groundTruthProperties, ...(isRaft ? (["election-safety"] as const) : [])];
-  for (const seed of seedRange(2)) {
+  for (const seed of seedRange(2).concat(scenario.seed ?? [])) {
     const { run, violations } = verifyScenario({ ...scenario, seed }, properties);
     expect([...violations, ...run.report.expect.filter(({ ok }) => !ok)], `seed ${seed}`).toEqual([]);
   }
