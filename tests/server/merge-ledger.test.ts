@@ -11,6 +11,7 @@ test.each([
   { seed: 140, students: 9 },
   { seed: 400082, students: 60 },
   { seed: 266850631, students: 60 },
+  { seed: 876342629, students: 60 },
 ])(
   "[H24] every page agrees with the ledger when $students students vote through a heal (seed $seed)",
   async ({ seed, students }) => {

@@ -106,7 +106,17 @@ function isApart(divide: Divide, made: Made): boolean {
   const [near, far] = isIn(divide, made) ? [divide.inside, divide.outside] : [divide.outside, divide.inside];
   // A half that wrote nothing has left no record of what it saw, so then only the clock can tell.
   const isInTime = lasts(divide, made.atMs) || (made.atMs < divide.fromMs ? far.hasNews : far.isAwaited);
-  return isInTime && !isSeenBy(far.tips, made) && !hasHeard(divide, made, near.seen);
+  return (
+    isInTime && !gotThrough(divide, made) && !isSeenBy(far.tips, made) && !hasHeard(divide, made, near.seen)
+  );
+}
+
+/** A split takes a moment to reach the sites, and a write can cross it meanwhile. */
+function gotThrough(divide: Divide, made: Made): boolean {
+  const { spreadMs, holders } = made.write;
+  const isEarly =
+    divide.kind === "group" && spreadMs < Math.min(divide.fromMs + stalledMs, divide.toMs ?? Infinity);
+  return isEarly && [...holders].some((site) => isIn(divide, { site }) !== isIn(divide, made));
 }
 
 /** `made` is in order of time, or null if vectors cannot be used. Null for an absence in which nothing was held back. */
