@@ -21,6 +21,7 @@ import { traceLines } from "@/server/store/lab-store";
 import { sharedFiguresOf } from "../sim/live-metrics";
 import { parseCase, randomCase } from "../soak/claims/case";
 import { playInLab, type Room, writeAt } from "../soak/claims/lab";
+import type { Phone } from "../soak/class/phone";
 import { isFullRun, seedRange } from "../support/seeds";
 import { inOpenLab } from "./open-lab";
 
@@ -29,12 +30,18 @@ const snapshotsOf = (recording: Parameters<typeof createRecordedRun>[0]) =>
     .frames()
     .map(({ snapshot }) => snapshot);
 
+const hasVoteButton = (phone: Phone) => phone.tab()?.site()?.process().running()?.isPaused() === false;
+
 /** Every phone writes at its own site, even while it is offline. Then everything is repaired. */
 function figuresAfter(text: string, afterwards: readonly object[]) {
   let stopWriting = () => {};
+  const written = new Map<string, () => boolean>();
   function startWriting({ phones, time }: Room): void {
     stopWriting = every(time, 700, () => {
-      for (const phone of phones) writeAt(phone, `${phone.site}-${Math.round(time.now())}`);
+      for (const phone of phones.filter(hasVoteButton)) {
+        const key = `${phone.site}-${Math.round(time.now())}`;
+        written.set(key, writeAt(phone, key));
+      }
     });
   }
   async function finish(room: Room) {
@@ -48,7 +55,9 @@ function figuresAfter(text: string, afterwards: readonly object[]) {
     await runCommand(room.lab, { do: "traffic", ratePerSec: 0 });
     await room.time.sleep(8_000);
     const readings = await read(room);
-    if (afterwards.length === 0) expectFailoversTookPlace(room, readings.report);
+    if (afterwards.length > 0) return readings;
+    expectFailoversTookPlace(room, readings.report);
+    expectLossesTookPlace(room, written);
     return readings;
   }
   return playInLab(parseCase(`${text} | 10s | heal`), finish, startWriting);
@@ -65,6 +74,20 @@ function expectFailoversTookPlace({ lab, ledger }: Room, { config, metrics, inci
   if (!everySiteWrites(config.mode)) expect(metrics.failovers).toBeGreaterThanOrEqual(changes.length);
   for (const promotedMs of incidents.flatMap((incident) => incident.promotedMs ?? []))
     expect(promotions.map(({ atMs }) => atMs)).toContainEqual(expect.closeTo(promotedMs, -2));
+}
+
+/** The sites' own data is the witness for lost writes. A replica that has diverged does not keep one. */
+function expectLossesTookPlace({ lab, phones }: Room, written: ReadonlyMap<string, () => boolean>): void {
+  const engines = phones.flatMap((phone) => phone.tab()?.site()?.runtime()?.snapshot() ?? []);
+  // A closed tab's disk may hold any write, and the lab cannot know either.
+  if (engines.length < phones.length) return;
+  const kept = new Set(engines.flatMap(({ diverged, keys }) => (diverged ? [] : Object.keys(keys))));
+  const gone = [...written].flatMap(([key, isAcked]) => (isAcked() && !kept.has(key) ? key : []));
+  const told = must(lab.pods()[0], "a pod")
+    .trackers()
+    .judge.lost()
+    .map(({ key }) => key);
+  expect(new Set(told.filter((key) => written.has(key)))).toEqual(new Set(gone));
 }
 
 async function read({ lab, store }: Pick<Room, "lab" | "store">) {
@@ -119,6 +142,10 @@ const known = [
   ["postgres-async 3 | slow-beats A", { failovers: 1, falseFailovers: 1 }],
   ["redis-sentinel 3 | offline A", { splitBrainMs: some, lostWrites: some, falseFailovers: 0 }],
   ["redis-sentinel 3 | crash A | 8s | cut AB | 1.5s | slow A", { failovers: 1, splitBrainMs: some }],
+  [
+    "keepalived-pair 3 | isolate C | 1.5s | crash A | 8s | offline B | 1.5s | slow-beats A",
+    { lostWrites: 56 },
+  ],
   ["kafka 3 | isolate A", { failovers: 2, falseFailovers: 0 }],
   ["yjs 2 | offline A | offline B", { downMs: 0, lostWrites: 0 }],
 ] as const;

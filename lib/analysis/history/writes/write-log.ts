@@ -190,7 +190,11 @@ export function createWriteLog(): WriteLog {
     const wasJustThere = (former: string) => (diskLostMs.get(former) ?? 0) > event.atMs - fullSyncGraceMs;
     for (const write of allAttempts()) {
       const { holders, formerHolders, absent, discarded, shadow } = write;
-      if (holders.has(site) || absent || discarded || !covers(note.holds, shadow)) continue;
+      const isCopied = covers(note.holds, shadow);
+      // A copy replaces a single log, and the site cannot name the writes that an earlier copy had brought.
+      const isReplaced = !isCopied && write.era === null && eras.of(write.epoch) === eras.now();
+      if (isReplaced && removeHolder(site, write)) changed.add(write.key);
+      if (holders.has(site) || absent || discarded || !isCopied) continue;
       if (holders.size === 0 && !formerHolders.some(wasJustThere)) continue;
       holders.add(site);
       write.spreadMs = event.atMs;
