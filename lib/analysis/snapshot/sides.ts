@@ -14,6 +14,7 @@ import {
   leadsUnseen,
   linkedSitesOf,
   mayBridgeCut,
+  mayTakeOverUnseen,
   mayWriteOffline,
   mayWriteUnwitnessed,
 } from "./unseen-sites";
@@ -144,7 +145,8 @@ export function knownSides(
   pod: PodObservation,
 ): SideSnapshot[] {
   const { awaited } = pod;
-  if (sides.length === 0 || (!awaited && mayBridgeCut(linked, pod))) return [];
+  const isUnknown = () => mayBridgeCut(linked, pod) || linked.some((site) => mayTakeOverUnseen(site, pod));
+  if (sides.length === 0 || (!awaited && isUnknown())) return [];
   // A blackout changes no link between the sites, so it ends no partition.
   const judged = sideSnapshots(sides, sidesFrom(pod, awaited ?? linked), (site) => isStarting(site, pod));
   const isInDoubt = () => mayWriteUnwitnessed(pod) || mayWriteOffline(pod);

@@ -78,6 +78,13 @@ export function mayWriteUnwitnessed(pod: PodObservation): boolean {
   return unwitnessed.some((site) => leadsUnseen(site, groupOf(site), pod));
 }
 
+/** True if a site that has lost the server may have made itself primary, with no running peer to report that. */
+export function mayTakeOverUnseen(site: SiteId, pod: PodObservation): boolean {
+  const { mode, failover } = pod.coordinator.view.cluster;
+  const isUnwitnessed = !peersOf(site, pod).some((peer) => isWorking(peer, pod));
+  return mode === "active-passive" && failover === "peer" && isUnwitnessed;
+}
+
 /** True if an unseen site would need no other site to acknowledge a write. */
 export function mayWriteOffline({ coordinator, unseen = [] }: PodObservation): boolean {
   return unseen.length > 0 && writesOffline(coordinator.view.cluster);

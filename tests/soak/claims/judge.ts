@@ -53,7 +53,10 @@ const sitesOn = (cities: readonly SiteId[], truth: readonly SiteTruth[]) =>
 function stateClaims({ pod, truth }: Reading): readonly Claim[] {
   const sides = pod.sides.flatMap(({ name, cities, canWrite, isUnconfirmed }) => {
     const sites = sitesOn(cities, truth);
-    if (canWrite) return { text: `map: ${name} is lit`, isTrue: mayWrite(sites) };
+    // A blackout leaves a partition's picture up, which must then be true of the phones that the lab has lost.
+    const lit =
+      pod.situation.reason?.kind === "blackout" ? truth.filter(({ id }) => cities.includes(id)) : sites;
+    if (canWrite) return { text: `map: ${name} is lit`, isTrue: mayWrite(lit) };
     return isUnconfirmed ? [] : { text: `map: ${name} is dark`, isTrue: mayRefuse(sites) };
   });
   const diverged = truth

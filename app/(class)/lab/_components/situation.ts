@@ -106,10 +106,11 @@ function rivalsOf(pod: SeatPod, city: SiteId): readonly string[] | null {
   // A stopped primary keeps its role until it is replaced, but does not act on it.
   const stopped = pod.sites.filter(({ presence }) => ["paused", "crashed", "fenced"].includes(presence));
   const rivals = others.filter((site) => !stopped.some(({ id }) => id === site));
-  // A primary that has lost only the lab server may still be accepting writes.
+  // A site that has lost only the lab server may still be a primary or, under VRRP, have made itself one.
+  const isVrrp = pod.view.cluster.failover === "peer";
   const isInDoubt =
     pod.view.primary !== city ||
-    pod.sites.some(({ id, role, isLinked }) => id !== city && role === "primary" && isLinked);
+    pod.sites.some(({ id, role, isLinked }) => id !== city && (role === "primary" || isVrrp) && isLinked);
   return rivals.length === 0 && (isInDoubt || others.length > 0) ? null : rivals;
 }
 
