@@ -33,7 +33,8 @@ export function playMerge(seed: number, students: number) {
   return inOpenLab({ preset, students }, async (lab) => {
     const ledger = createMergeLedger(sitesOf(lab), lab.time.now);
     const finalHeadlines = await play(lab, ledger, random);
-    const expected = ledger.expected();
+    const saved = lab.ledger.writes.flatMap(({ id, status }) => (status === "ok" ? id : []));
+    const expected = ledger.expected(new Set(saved));
     for (const phone of sitesOf(lab))
       deepEqual({ crdt: totalAt(phone, "crdt"), lww: totalAt(phone, "lww") }, expected.totals);
     if (expected.bySide.length < 2) {
@@ -79,9 +80,8 @@ async function play(lab: OpenLab, ledger: Ledger, random: Random): Promise<Reado
     random,
   );
   const [lockMs, wakeMs] = [between(2000, healMs - 500), between(11_000, 16_000)];
-  // Its clients rest too: a vote of theirs could time out and be stored as it wakes, and the ledger would count that.
-  const isAsleep = ({ site }: Phone, atMs: number) =>
-    site === sleeper.site && atMs > lockMs - 200 && atMs < wakeMs + 2000;
+  const isAsleep = (phone: Phone, atMs: number) =>
+    phone === sleeper && atMs > lockMs - 200 && atMs < wakeMs + 2000;
   time.after(lockMs, () => sleeper.setLocked(true));
   time.after(wakeMs, () => sleeper.setLocked(false));
   for (let n = random.below(4); n > 0; n -= 1) {

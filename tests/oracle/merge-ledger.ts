@@ -9,6 +9,7 @@ import type { Phone } from "../soak/class/phone";
 
 /** `seen` is its site's version vector just after it, and `total` what last-write-wins showed there. */
 type Vote = {
+  readonly op: string;
   readonly phone: Phone;
   readonly atMs: number;
   readonly stream: string;
@@ -51,7 +52,15 @@ export function createMergeLedger(phones: readonly Phone[], now: () => number) {
         const { seen } = engineOf(phone);
         for (const [stream, seq] of Object.entries(seen))
           if (seq !== before[stream])
-            votes.push({ phone, atMs: now(), stream, seq, seen, total: totalAt(phone, "lww") });
+            votes.push({
+              op: args[0].opId,
+              phone,
+              atMs: now(),
+              stream,
+              seq,
+              seen,
+              total: totalAt(phone, "lww"),
+            });
         return result;
       },
     });
@@ -121,12 +130,15 @@ export function createMergeLedger(phones: readonly Phone[], now: () => number) {
     return chain;
   }
 
-  function expected() {
+  /** A vote whose student was not told that it was `saved` counts for no side, but is part of the totals. */
+  function expected(saved: ReadonlySet<string>) {
     const sides = new Map(votes.map((each) => [each, sideOf(each)]));
     const inOrder = votes.toSorted(byTimestamp);
     const surviving = chainOf(inOrder.at(-1), inOrder);
     const winner = surviving.findLast((each) => sides.get(each));
-    const names = [...new Set(sides.values())].filter((name) => name !== undefined);
+    const isSaved = ({ op }: Vote) => saved.has(op);
+    const areTotalsShown = votes.every((each) => isSaved(each) || !sides.get(each));
+    const names = [...new Set(votes.filter(isSaved).flatMap((each) => sides.get(each) ?? []))];
     const bySide = names.map((name) => {
       const own = inOrder.filter((each) => sides.get(each) === name);
       const kept = own.filter((each) => surviving.includes(each));
@@ -135,7 +147,12 @@ export function createMergeLedger(phones: readonly Phone[], now: () => number) {
           (!winner || byTimestamp(each, winner) <= 0) &&
           kept.every((one) => chainOf(each, inOrder).includes(one)),
       );
-      return { name, cast: own.length, kept: kept.length, total: last?.total };
+      return {
+        name,
+        cast: own.filter(isSaved).length,
+        kept: kept.filter(isSaved).length,
+        total: areTotalsShown ? last?.total : undefined,
+      };
     });
     return {
       bySide,

@@ -12,6 +12,7 @@ test.each([
   { seed: 400082, students: 60 },
   { seed: 266850631, students: 60 },
   { seed: 876342629, students: 60 },
+  { seed: 892648223, students: 60 },
 ])(
   "[H24] every page agrees with the ledger when $students students vote through a heal (seed $seed)",
   async ({ seed, students }) => {
