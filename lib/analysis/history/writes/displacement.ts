@@ -3,16 +3,39 @@
 import { covers } from "../../../cluster/clock/vector";
 import type { Arrival } from "../../../cluster/trace/outcomes";
 import { saw, type Write } from "./write";
-import { isRegisterWrite, mergesConcurrent, replacesWholeValue, usesYjs } from "./write-kind";
+import {
+  canEmpty,
+  isFieldRegisterWrite,
+  isRegisterWrite,
+  mergesConcurrent,
+  replacesWholeValue,
+  usesYjs,
+} from "./write-kind";
 
 type Lookup = {
   readonly latest: (op: string) => Write | undefined;
   readonly attempts: ReadonlyMap<string, readonly Write[]>;
+  readonly byKey: ReadonlyMap<string, readonly Write[]>;
 };
 
-export function recordDisplacement(write: Write, arrival: Arrival, log: Lookup): void {
+export function recordDisplacement(write: Write, event: Arrival, log: Lookup): void {
+  const over = event.over ?? forgottenTombstone(write, event, log)?.op ?? null;
+  const arrival = over === event.over ? event : { ...event, over };
   recordConflict(write, arrival, log);
   replace(write, arrival, log);
+}
+
+/** A restarted site has forgotten the tombstones that it collected, so it names none when a value takes the key. */
+function forgottenTombstone(
+  value: Write,
+  { kind, site, shows }: Arrival,
+  { byKey }: Lookup,
+): Write | undefined {
+  const { op, key, f, era } = value;
+  if (kind === "append" || shows !== op || canEmpty(f)) return undefined;
+  if (!era?.rule.startsWith("lww") || isFieldRegisterWrite(era.rule, f)) return undefined;
+  const wasShown = (each: Write) => each.era === era && each.holders.has(site) && !each.beatenAt.get(site);
+  return byKey.get(key)?.findLast((each) => canEmpty(each.f) && wasShown(each));
 }
 
 /** Records which version won at a site. `over` was visible before the write arrived, `shows` after. */

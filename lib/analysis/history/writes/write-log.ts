@@ -26,7 +26,7 @@ import {
   type Writes,
   writeIn,
 } from "./write";
-import { canEmpty, isFieldRegisterWrite, keepsUnread, slotOf } from "./write-kind";
+import { isFieldRegisterWrite, keepsUnread, slotOf } from "./write-kind";
 
 /** Collects the writes of a whole trace. */
 export function writesOf(events: readonly TraceEvent[]): Writes {
@@ -163,17 +163,7 @@ export function createWriteLog(): WriteLog {
     if (write.era === null && (known === undefined || kind === "append")) write.place = position;
     if (write.era === null) logOf(write.epoch).onArrival(write, site);
     markUndelivered(write);
-    const over = event.over ?? forgottenTombstone(write, event)?.op ?? null;
-    recordDisplacement(write, over === event.over ? event : { ...event, over }, { latest, attempts });
-  }
-
-  /** A restarted site has forgotten the tombstones that it collected, so it names none when a value takes the key. */
-  function forgottenTombstone(value: Write, { kind, site, shows }: Arrival): Write | undefined {
-    const { op, key, f, era } = value;
-    if (kind === "append" || shows !== op || canEmpty(f)) return undefined;
-    if (!era?.rule.startsWith("lww") || isFieldRegisterWrite(era.rule, f)) return undefined;
-    const wasShown = (each: Write) => each.era === era && each.holders.has(site) && !each.beatenAt.get(site);
-    return byKey.get(key)?.findLast((each) => canEmpty(each.f) && wasShown(each));
+    recordDisplacement(write, event, { latest, attempts, byKey });
   }
 
   function onNote(event: EventOf<"note">): void {
