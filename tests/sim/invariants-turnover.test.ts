@@ -31,6 +31,7 @@ test.each([
     "consensus, a core healed, turnover",
     153604000,
   ],
+  ["monitors replace a primary that forgot its re-election", "redis-sentinel, turnover", 265885315],
   ["a retried write survives as its earlier attempt", "mysql-semisync, turnover", 714031100],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(

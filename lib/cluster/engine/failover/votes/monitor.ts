@@ -144,7 +144,9 @@ export function noticeRestart(monitor: Monitor, primary: SiteId): void {
   const report = primaryReportOf(monitor, primary);
   // A founder that never led is in the epoch in which its generation began, or in which the disks were lost.
   const epoch = Math.max(site.configuration?.epoch ?? 0, site.generationSince, site.epochAtStart);
-  const hasSteppedDown = report !== null && !report.leads && report.epoch <= epoch;
+  // In a later epoch it may follow a successor, or have restarted before this monitor heard of its re-election.
+  const hasSuccessor = report !== null && report.epoch > epoch && (report.primary ?? primary) !== primary;
+  const hasSteppedDown = report !== null && !report.leads && !hasSuccessor;
   monitor.restartedMono = hasSteppedDown ? (monitor.restartedMono ?? site.now.mono) : null;
 }
 
