@@ -54,7 +54,8 @@ export const presences: Readonly<Record<Presence, (site: SiteTruth, pod: PodSnap
 
 export const situations: Readonly<Record<Situation["is"], Meaning>> = {
   outage: ({ all }) => mayRefuse(all),
-  unknown: ({ pod }) => pod.sites.some(({ presence }) => presence === "unreachable"),
+  unknown: ({ pod }) =>
+    pod.situation.reason?.kind === "blackout" || pod.sites.some(({ presence }) => presence === "unreachable"),
   "split-brain": ({ all }) => all.filter(isPrimary).length > 1,
   partition: ({ sides }) => sides.length > 1,
   degraded: ({ pod }) => pod.situation.reason !== null,
