@@ -119,7 +119,9 @@ function fateInData(write: Request, copies: readonly (readonly Json[])[], ending
 }
 
 /** In a single log, a client is told its write's position. One that waited through a promotion may be at two. */
-function fateInLog(write: Request, { cluster, engines: [primary], promotions }: Ending): Fate {
+function fateInLog(write: Request, { cluster, engines, promotions }: Ending): Fate {
+  // Under certification every site is a primary, and a slow disk may leave one behind the others.
+  const [primary] = engines.toSorted((a, b) => b.position.lsn - a.position.lsn);
   const fate = primary === undefined || !hasLog(cluster) ? "undecided" : fateAt(primary, write);
   const mayBeRetried = promotions.some(({ atMs }) => atMs >= write.callMs && atMs <= (write.end?.atMs ?? 0));
   return fate === "lost" && mayBeRetried ? "undecided" : fate;

@@ -1,9 +1,11 @@
 /** Small runs whose lost writes can be counted by hand. The oracle judges each of them too. */
 
 import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
 import type { ClusterPatch } from "@/lib/protocol/cluster";
 import type { Operation } from "@/lib/protocol/operation";
 import type { ScenarioInput } from "@/lib/simulator/scenario/schema";
+import { guaranteeRows } from "@/tests/swarm/guarantees";
 import { machineFaults, networkFaults } from "@/tests/swarm/row";
 import { swarmScenario } from "@/tests/swarm/swarm";
 import { judgeScenario } from "../oracle/in-simulator";
@@ -331,4 +333,10 @@ test.each([
     keys: ["k"],
   }));
   expect(judgeScenario({ ...scenario, traffic, settleMs: 90_000 }).finding.faults).toEqual([]);
+});
+
+test("certified writes are kept while their leader's slow disk has yet to store them", () => {
+  const row = guaranteeRows.find(({ name }) => name === "active-active certify");
+  const { finding } = judgeScenario(swarmScenario(must(row, "the row exists").swarm, 681_352_512));
+  expect(finding.faults).toEqual([]);
 });
