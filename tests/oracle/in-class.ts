@@ -125,8 +125,8 @@ export function judgeClass(seed: number) {
     await time.sleep(lastsMs + 12_000);
     if (kind !== "leavers") for (const phone of phones) await phone.reopen();
     await time.sleep(3000);
-    // A quorum's anti-entropy is slow.
-    await lab.command({ do: "repair" }, lab.pod().view.cluster.mode === "quorum" ? 70_000 : 20_000);
+    // A quorum's anti-entropy is slow, and takes a second round to spread a value that outlived its tombstone.
+    await lab.command({ do: "repair" }, lab.pod().view.cluster.mode === "quorum" ? 130_000 : 20_000);
     return { name: `${system.name}, ${name}, ${kind}`, ...(await check(kind === "split")) };
   });
 }
