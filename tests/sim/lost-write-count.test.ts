@@ -58,6 +58,9 @@ test.each([
   ["a site that takes over while it is being rebuilt has none of its earlier writes", 644806964],
   ["a write that comes back past a concurrent erasure is kept, whatever an absent site shows", 644806680],
   ["a vote is kept through an absent site's votes that arrived only in a later total", 556650410],
+  ["under Yjs, a field is lost to a concurrent patch that has since been deleted", 157611235],
+  ["under Yjs, a field that no site has hidden is kept", 300012842],
+  ["a value that outlived its tombstone spreads in the next round of anti-entropy", 157611615],
 ])("%s (seed %i)", async (_, seed) => {
   expect((await judgeSeed(seed)).finding.faults).toEqual([]);
 });

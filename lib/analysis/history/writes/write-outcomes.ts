@@ -124,7 +124,9 @@ export function outcomesForKey(
     // A CRDT record's version is its latest write, which may have lost its field to a concurrent one.
     const isMergedField = write.f === "patch" && mergesConcurrent(write.era?.rule ?? "", write);
     if (isHiddenField(write, key)) return false;
-    if (isMergedField && value !== undefined && !isInForce(write, final, key)) return false;
+    // Without the value, only a site that has shown something else in its place is evidence against it.
+    const isInDoubt = value !== undefined || write.lostTo.size > 0;
+    if (isMergedField && isInDoubt && !isInForce(write, final, key)) return false;
     if (version === write.op || beside.includes(write.op)) return true;
     const isAbsent = version === null || isDeletion(version);
     if (!canEmpty(write.f) || !isAbsent || !yieldedToDeletionsOnly(write)) return false;
