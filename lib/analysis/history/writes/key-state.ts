@@ -32,9 +32,7 @@ export function inferKeyState(keyWrites: readonly Write[], children = childrenIn
   const byId = new Map(keyWrites.map((write) => [write.op, write]));
   const heads = keyWrites.filter((write) => {
     const successors = children.get(write.op) ?? [];
-    const isBeaten =
-      write.era !== null &&
-      (keepsUnread(write.era.rule) ? isReverted(write, byId) : isBehind(write, successors, byId));
+    const isBeaten = write.era !== null && isBehind(write, successors, byId);
     // With a slow clock, a write can lose to its own parent.
     const isReplaced = successors.some(
       (successor) => !isDropped(successor) && !successor.lostTo.has(write.op),
@@ -57,7 +55,9 @@ export const canBeat = (winner: Write, loser: Write) =>
  * represents both.
  */
 export function isBehind(write: Write, successors: readonly Write[], byId: Writes): boolean {
-  const { f, beatenAt, lostTo } = write;
+  const { f, era, beatenAt, lostTo } = write;
+  // A sibling stays beside the version that a site names.
+  if (era !== null && keepsUnread(era.rule)) return isReverted(write, byId);
   for (const op of beatenAt.values()) {
     const other = byId.get(op);
     if (other === undefined) return true;
