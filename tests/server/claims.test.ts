@@ -33,6 +33,7 @@ const regressions = [
   "keepalived-pair 3 | cut AB | 8s | lose-server B",
   "keepalived-pair 3 quiet | pause A | 1.5s | lose-server C | 8s | partition B",
   "mongodb-replica-set 2 quiet | lose-server B | 1.5s | lose-server A",
+  "etcd-raft 2 | crash A | 1.5s | lose-server B | 8s | restart A",
   "couchdb 2 | cut BA | 8s | lose-server B | 1.5s | offline A",
   "zookeeper 3 | lose-server A | 8s | partition C",
   "mysql-group-replication-multi 3 quiet | pause B | 8s | lose-server A",

@@ -125,11 +125,10 @@ function situationOn(phone: Phone): Reading["phones"] {
 
 /** True if a phone has no network, or reaches neither the server nor another running site. */
 function isAlone(phone: Phone, phones: readonly Phone[], faults: FaultState): boolean {
+  // A peer that has restarted cannot link to a phone without the server's signalling.
+  const linked = phone.tab()?.site()?.process().running()?.up() ?? [];
   const reaches = (peer: Phone) =>
-    peer !== phone &&
-    !peer.isOffline() &&
-    peer.tab()?.site()?.runtime() != null &&
-    !isSevered(faults, phone.site, peer.site);
+    linked.includes(peer.site) && !peer.isOffline() && !isSevered(faults, phone.site, peer.site);
   return phone.isOffline() || !(phone.hasServer() || phones.some(reaches));
 }
 
