@@ -17,8 +17,8 @@ const cases = importableActs()
     (act.choice?.options ?? [null]).map((_, option) => ({ lesson: lesson.id, id: act.id, act, option })),
   );
 
-function simulate(act: Act, students: number, option = 0) {
-  const options = { seed: firstSeed, students, option, isBrief: true };
+function simulate(act: Act, students: number, option = 0, seed = firstSeed) {
+  const options = { seed, students, option, isBrief: true };
   const simulation = simulateAct({ name: "Verdicts", minutes: 5, acts: [act] }, 0, options);
   if (!simulation.ok) throw new Error(simulation.error);
   return simulation.value;
@@ -59,12 +59,22 @@ test.each(cases.filter(({ act }) => act.predict))(
 const needMoreThanThree = ["five-lose-two"];
 const classSizes = isFullRun ? [3, 13, 60] : [13];
 
+/** A few students may by chance book different seats, so that there is no conflict to show. */
+function hasMissedConflict({ id }: Act, { world }: ReturnType<typeof simulate>): boolean {
+  if (id !== "one-seat-two-owners") return false;
+  const sold = world.trace
+    .events()
+    .flatMap((event) => (event.kind === "ok" && event.f === "cas" ? event.key : []));
+  return new Set(sold).size === sold.length;
+}
+
 test.each(cases.flatMap((each) => classSizes.map((students) => ({ ...each, students }))))(
   "$lesson, $id, option $option: an ordinary run with $students students marks what the act teaches",
   ({ act, option, students }) => {
-    const {
-      verdict: { truth, requirements, inconclusive },
-    } = resultIn(withOption(act, option), simulate(act, students, option));
+    const simulation = simulate(act, students, option);
+    const { truth, requirements, inconclusive } = resultIn(withOption(act, option), simulation).verdict;
+    if (students === 3 && hasMissedConflict(act, simulation))
+      return expect([truth, inconclusive]).toEqual([null, "unexpected"]);
     if (students === 3 && needMoreThanThree.includes(act.id))
       return expect([truth, inconclusive]).toEqual([null, "too-few-cities"]);
     expect([truth, inconclusive]).toEqual([taughtAnswerOf(act, option), null]);
@@ -78,6 +88,13 @@ function actNamed(name: string): Act {
     "a bundled act",
   ).act;
 }
+
+test("nobody is marked if three students happen to book different seats", () => {
+  const act = actNamed("one-seat-two-owners");
+  const simulation = simulate(act, 3, 0, 631_579_412);
+  expect(hasMissedConflict(act, simulation)).toBe(true);
+  expect(resultIn(act, simulation).verdict).toMatchObject({ truth: null, inconclusive: "unexpected" });
+});
 
 const resultWith = (act: Act, students = 5) => resultIn(act, simulate(act, students));
 const slowDisks = (site: "$all" | "$leader" | "$replicas") =>
