@@ -34,6 +34,7 @@ const regressions = [
   "keepalived-pair 3 quiet | pause A | 1.5s | lose-server C | 8s | partition B",
   "mongodb-replica-set 2 quiet | lose-server B | 1.5s | lose-server A",
   "etcd-raft 2 | crash A | 1.5s | lose-server B | 8s | restart A",
+  "kafka 4 quiet | lose-server A | 1.5s | isolate B | 8s | offline D",
   "couchdb 2 | cut BA | 8s | lose-server B | 1.5s | offline A",
   "zookeeper 3 | lose-server A | 8s | partition C",
   "mysql-group-replication-multi 3 quiet | pause B | 8s | lose-server A",

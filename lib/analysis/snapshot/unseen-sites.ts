@@ -47,14 +47,15 @@ export function leadsUnseen(site: SiteId, linked: readonly SiteId[], pod: PodObs
       : pod.roles.get(site) === "primary";
   // Routed clients reach the primary only through the server.
   if (pod.isRouted || pod.roles.get(site) !== "primary") return false;
-  const silentMs = sites.find((belief) => belief.site === site)?.silentMs ?? Number.POSITIVE_INFINITY;
-  const hasLease = site === view.primary && silentMs < cluster.detector.timeoutMs - leaseMarginMs;
+  const { silentMs, epoch } = sites.find((belief) => belief.site === site) ?? {};
+  const hasLease =
+    site === view.primary && (silentMs ?? Infinity) < cluster.detector.timeoutMs - leaseMarginMs;
   if (usesLeases(cluster) && !hasLease) return false;
   if (!hasSyncSet(cluster)) return true;
   const confirms = (peer: SiteId) => linked.includes(peer) || follows(peer);
   if (syncSet.length > 0) return peers.some((peer) => syncSet.includes(peer) && confirms(peer));
-  // The empty set may belong to a newer primary. The replaced one still waits for its own standbys.
-  return (view.primary ?? site) === site || peers.some(confirms);
+  // The empty set may belong to a later epoch. The replaced primary still waits for its own standbys.
+  return site === view.primary || epoch === view.epoch || peers.some(confirms);
 }
 
 /** True if sites that have lost the server are enough to accept writes among themselves, unknown to the rest. */
