@@ -32,6 +32,7 @@ test.each([
     153604000,
   ],
   ["monitors replace a primary that forgot its re-election", "redis-sentinel, turnover", 265885315],
+  ["a recovery finds the copy that a lost seed had just given", "consensus, turnover", 343644720],
   ["a retried write survives as its earlier attempt", "mysql-semisync, turnover", 714031100],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(

@@ -58,9 +58,10 @@ export function continueFromSurvivor(turn: Turn): void {
   const { wayOut, survivor } = impasse;
   if (isAppointed(cluster) && (primary !== null || whyPromotionBlocked(pod, now) !== null)) return;
   if (wayOut === "promote") requestPromotion(pod, impasse);
-  else if (survivor.report?.generation !== generation) reseed(turn, impasse);
+  // A site may have finished copying the lost seed since its last heartbeat, so each must report again.
   else if (isDecidedBySites(cluster))
     beginDrain(turn, { kind: "recover" }, "Too few sites have the data. Their logs are being compared.");
+  else if (survivor.report?.generation !== generation) reseed(turn, impasse);
 }
 
 /** Runs once the sites have reported where their logs end. */
