@@ -67,9 +67,11 @@ export function judge(ending: Ending): Verdict | null {
 }
 
 /** A log's data is its primary's. Otherwise every site's copy counts. */
-function holdersIn({ engines }: Ending): readonly EngineSnapshot[] {
+function holdersIn({ cluster, engines, promotions }: Ending): readonly EngineSnapshot[] {
   const primaries = engines.filter(({ role }) => role === "primary");
-  const epoch = Math.max(...primaries.map((each) => each.epoch));
+  // Except under VRRP, a later primary's log counts even while it is absent.
+  const former = hasLog(cluster) && cluster.failover !== "peer" ? promotions.map(({ engine }) => engine) : [];
+  const epoch = Math.max(...[...primaries, ...former].map((each) => each.epoch));
   return primaries.filter((each) => each.epoch === epoch);
 }
 

@@ -8,6 +8,7 @@ import type { ScenarioInput } from "@/lib/simulator/scenario/schema";
 import { guaranteeRows } from "@/tests/swarm/guarantees";
 import { machineFaults, networkFaults } from "@/tests/swarm/row";
 import { swarmScenario } from "@/tests/swarm/swarm";
+import { judgeClass } from "../oracle/in-class";
 import { judgeScenario } from "../oracle/in-simulator";
 import { stock } from "../oracle/oracle";
 import { judgeSeed } from "../oracle/seed";
@@ -343,4 +344,10 @@ test("certified writes are kept while their leader's slow disk has yet to store 
   const row = guaranteeRows.find(({ name }) => name === "active-active certify");
   const { finding } = judgeScenario(swarmScenario(must(row, "the row exists").swarm, 681_352_512));
   expect(finding.faults).toEqual([]);
+});
+
+test("the report does not trust a replaced primary that has outlasted its successor", async () => {
+  const { live, report } = (await judgeClass(361_507_210)).claims;
+  expect(live.count).toBe(11);
+  expect(report.ledger).toMatchObject({ erased: 11, unaccounted: 0 });
 });

@@ -63,9 +63,16 @@ function witnessesIn(run: Run): (key: string) => readonly SiteAtEnd[] {
   for (const event of run.events) if (changesData(event)) lastChange.set(event.site, event.e);
   const isTraced = ({ site, lastChangeE }: SiteAtEnd) =>
     !isProvisional || lastChange.get(site) === lastChangeE;
+  // A replaced primary can outlast all who know of its successor, but its data is still not the cluster's.
+  const lastEpoch = run.events.reduce(
+    (last, event) => (event.kind === "role" && event.role === "primary" ? Math.max(last, event.epoch) : last),
+    0,
+  );
   // Under VRRP the sites choose the primary, and the view only follows.
-  const isAuthority = ({ site }: SiteAtEnd) =>
-    everySiteWrites(config.mode) || config.failover === "peer" || site === authority;
+  const isAuthority = ({ site, state }: SiteAtEnd) =>
+    everySiteWrites(config.mode) ||
+    config.failover === "peer" ||
+    (site === authority && state.epoch >= lastEpoch);
   return (key) => {
     const sites = showing(key).filter((each) => each.state.role === "primary" && isAuthority(each));
     const isAgreed = new Set(sites.map((each) => canonicalJson(stateAt(each, key)))).size === 1;
