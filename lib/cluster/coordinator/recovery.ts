@@ -8,7 +8,7 @@ import { beginDrain, busy } from "./drain";
 import { seedGeneration } from "./generation";
 import { type Impasse, impasseOf } from "./impasse";
 import { isAppointed } from "./kind";
-import { listCities, type Member, type PodState, type Turn } from "./pod";
+import { listCities, type Member, type PodState, type Turn, viewMembers } from "./pod";
 import { issueView, note, persistMemory } from "./view";
 
 /** The site's disk is lost. */
@@ -19,9 +19,17 @@ export function onForget(turn: Turn, member: Member): void {
 }
 
 export function noteDiskLost(turn: Turn, { site }: Member, since: number): void {
-  writeOff(turn.pod, site, since);
+  const { pod } = turn;
+  const { cluster, generation, seed } = pod.view;
+  writeOff(pod, site, since);
   persistMemory(turn);
   note(turn, `${cityOf(site)} has lost its data.`);
+  const isCopied = viewMembers(pod).some(
+    (each) => each.site !== site && each.report?.generation === generation,
+  );
+  // A site may have finished its copy since its last heartbeat, and a new view makes each report again.
+  if (site === seed && !isCopied && isDecidedBySites(cluster))
+    issueView(turn, {}, `${cityOf(site)} lost its data before any site had reported a copy.`);
 }
 
 /** The operator gives up the awaited disks. Returns the reason for refusal, or null. */
@@ -58,10 +66,9 @@ export function continueFromSurvivor(turn: Turn): void {
   const { wayOut, survivor } = impasse;
   if (isAppointed(cluster) && (primary !== null || whyPromotionBlocked(pod, now) !== null)) return;
   if (wayOut === "promote") requestPromotion(pod, impasse);
-  // A site may have finished copying the lost seed since its last heartbeat, so each must report again.
+  else if (survivor.report?.generation !== generation) reseed(turn, impasse);
   else if (isDecidedBySites(cluster))
     beginDrain(turn, { kind: "recover" }, "Too few sites have the data. Their logs are being compared.");
-  else if (survivor.report?.generation !== generation) reseed(turn, impasse);
 }
 
 /** Runs once the sites have reported where their logs end. */
