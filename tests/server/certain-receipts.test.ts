@@ -5,6 +5,7 @@ import { lessonNamed } from "@/lib/teaching/lesson/bundled/all";
 import { runCommand } from "@/server/lab/commands";
 import { parseCase } from "../soak/claims/case";
 import { playInLab, type Room } from "../soak/claims/lab";
+import { playClass } from "../soak/class/play";
 import { inRoom } from "../soak/class/room";
 import { obedient } from "../soak/class/student";
 import { play } from "./in-act";
@@ -124,3 +125,8 @@ test.each(presets.map(({ name, sites }) => `${name} ${Math.max(3, sites)} quiet 
       expect(room.phones.flatMap((_, index) => receiptsAt(room, index))).toHaveLength(lostWritesIn(room));
     }),
 );
+
+test("a returning primary gets no receipt from a result that is still waiting for it", async () => {
+  const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
+  expect((await playClass({ lesson, seed: 361_506_523, hasTurnover: true })).violations).toEqual([]);
+});

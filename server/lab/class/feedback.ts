@@ -148,16 +148,19 @@ export function createFeedbackTracker(options: {
     reviews.set(pod, reviewed);
     const classState = activeLesson(state());
     const run = classState?.lessonState.run;
+    const result = run && standingResultOf(run);
     // The tally comes with the losses that the result confirms, or it would first say that none was lost.
-    const tallyOf = run && standingResultOf(run) && talliesIn(pod);
+    const tallyOf = result && talliesIn(pod);
     const dropped = classState === null && pod.holdings.droppedBySeat();
     const stored = podOf(state(), pod.id);
     const sideTotalsFor = sideTotalsIn(state(), pod);
     return new Map(
       seats.map((seat) => {
         const host = hostOf(state(), seat);
+        // Its return will revise the result, and may bring its own writes back.
+        const isAwaited = result?.missing.includes(seat.site) && runsSite(stored, seat);
         const losses = {
-          ...ownLosses(seat, stored, receipts, reviewed.issued),
+          ...(isAwaited ? noLosses : ownLosses(seat, stored, receipts, reviewed.issued)),
           ...(host && { host }),
           ...sideTotalsFor(seat),
         };
