@@ -30,6 +30,11 @@ export function usesConsensus(cluster: Pick<Cluster, "mode" | "merge">): boolean
   return cluster.mode === "consensus" || isCertified(cluster);
 }
 
+/** True for the merge rules that keep their data in a Yjs document. */
+export function usesYjs(rule: string | null | undefined): boolean {
+  return rule === "crdt" || rule === "bounded";
+}
+
 /** A new member would change what counts as a majority or a quorum, which needs a protocol that the engine lacks. */
 export function admitsMembers({ cluster, phase }: Pick<View, "cluster" | "phase">): boolean {
   return (

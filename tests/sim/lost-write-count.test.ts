@@ -63,6 +63,7 @@ test.each([
   ["under Yjs, a field that no site has hidden is kept", 300012842],
   ["a value that outlived its tombstone spreads in the next round of anti-entropy", 157611615],
   ["a sibling is kept although an absent site has built on it", 711453700],
+  ["beside bounded counters too, a heal applies plain values in causal order [M27]", 846500870],
 ])("%s (seed %i)", async (_, seed) => {
   expect((await judgeSeed(seed)).finding.faults).toEqual([]);
 });

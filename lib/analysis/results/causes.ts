@@ -1,11 +1,11 @@
 import { groupBy, maxBy } from "../../kernel/lists";
+import { usesYjs } from "../../protocol/deciders";
 import { listOf, sideNameMidSentence } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { CityLoss } from "../../protocol/lab/seat";
 import type { PartitionPeriod } from "../history/cluster/partitions";
 import type { JudgedLoss } from "../history/writes/judge";
 import type { WinnerOver } from "../history/writes/winners";
-import { usesYjs } from "../history/writes/write-kind";
 import { copiesOf } from "./losses";
 
 type LossContext = {

@@ -2,6 +2,7 @@
 
 import { covers } from "../../../cluster/clock/vector";
 import type { Arrival } from "../../../cluster/trace/outcomes";
+import { usesYjs } from "../../../protocol/deciders";
 import { saw, type Write } from "./write";
 import {
   canEmpty,
@@ -9,7 +10,6 @@ import {
   isRegisterWrite,
   mergesConcurrent,
   replacesWholeValue,
-  usesYjs,
 } from "./write-kind";
 
 type Lookup = {

@@ -1,5 +1,6 @@
 import type { Json } from "../../../kernel/json";
 import { canonicalJson } from "../../../kernel/json";
+import { usesYjs } from "../../../protocol/deciders";
 
 /** What a write affects: the whole key, one element or field (slot), or a relative change (addition). */
 type WriteScope =
@@ -51,11 +52,6 @@ type Kind = {
   readonly over: string | null;
   readonly isOnRegister?: boolean;
 };
-
-/** True for the merge rules that keep their data in a Yjs document. */
-export function usesYjs(rule: string | null | undefined): boolean {
-  return rule === "crdt" || rule === "bounded";
-}
 
 /** True when the merge rule keeps concurrent writes of this kind, all of them. */
 export function mergesConcurrent(rule: string, write: Kind): boolean {

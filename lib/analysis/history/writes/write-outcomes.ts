@@ -1,6 +1,7 @@
 import { isAdditive } from "../../../cluster/merge/rules/revision-rule";
 import { canonicalJson } from "../../../kernel/json";
 import { groupBy } from "../../../kernel/lists";
+import { usesYjs } from "../../../protocol/deciders";
 import { siblingValuesOf } from "../../../protocol/siblings";
 import {
   canBeat,
@@ -26,7 +27,6 @@ import {
   preservesEffect,
   replacesWholeValue,
   slotOf,
-  usesYjs,
 } from "./write-kind";
 
 /**

@@ -1,3 +1,4 @@
+import { usesYjs } from "../../../protocol/deciders";
 import { cityOf } from "../../../protocol/format";
 import type { SiteId } from "../../../protocol/ids";
 import type { ReplicatedOp } from "../../../protocol/site/replicated-op";
@@ -38,7 +39,7 @@ export function createIntake(
    * record it as beaten.
    */
   function hasOvertaken({ origin, actor, shadow }: ReplicatedOp): boolean {
-    if (!repair.expectsAnswers() || site.view?.cluster.merge !== "crdt") return false;
+    if (!repair.expectsAnswers() || !usesYjs(replica.rule)) return false;
     return !covers(replica.store.seen(), { ...shadow, [streamOf(origin, actor)]: 0 });
   }
 
