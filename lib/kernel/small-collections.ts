@@ -8,10 +8,6 @@ const empty: readonly never[] = [];
 export class SmallSet<Item extends string> {
   private items: readonly Item[] = empty;
 
-  constructor(items: readonly Item[] = empty) {
-    for (const item of items) this.add(item);
-  }
-
   get size(): number {
     return this.items.length;
   }
@@ -40,30 +36,42 @@ export class SmallSet<Item extends string> {
 }
 
 export class SmallMap<Key extends string, Value> {
-  private keys: readonly Key[] = empty;
+  private names: readonly Key[] = empty;
   private held: readonly Value[] = empty;
 
+  get size(): number {
+    return this.names.length;
+  }
+
+  has(key: Key): boolean {
+    return this.names.includes(key);
+  }
+
   get(key: Key): Value | undefined {
-    const at = this.keys.indexOf(key);
+    const at = this.names.indexOf(key);
     return at < 0 ? undefined : this.held[at];
   }
 
   set(key: Key, value: Value): void {
-    const at = this.keys.indexOf(key);
-    if (at < 0) this.keys = this.keys.toSpliced(this.keys.length, 0, key);
+    const at = this.names.indexOf(key);
+    if (at < 0) this.names = this.names.toSpliced(this.names.length, 0, key);
     this.held = this.held.toSpliced(at < 0 ? this.held.length : at, 1, value);
   }
 
   delete(key: Key): void {
-    const at = this.keys.indexOf(key);
+    const at = this.names.indexOf(key);
     if (at < 0) return;
-    this.keys = this.keys.toSpliced(at, 1);
+    this.names = this.names.toSpliced(at, 1);
     this.held = this.held.toSpliced(at, 1);
   }
 
   clear(): void {
-    this.keys = empty;
+    this.names = empty;
     this.held = empty;
+  }
+
+  keys(): readonly Key[] {
+    return this.names;
   }
 
   values(): readonly Value[] {
@@ -71,6 +79,6 @@ export class SmallMap<Key extends string, Value> {
   }
 
   [Symbol.iterator](): Iterator<readonly [Key, Value]> {
-    return this.keys.map((key, at) => [key, this.held[at] as Value] as const).values();
+    return this.names.map((key, at) => [key, this.held[at] as Value] as const).values();
   }
 }

@@ -10,6 +10,7 @@ test.each([
   { seed: 80, students: 8 },
   { seed: 140, students: 9 },
   { seed: 400082, students: 60 },
+  { seed: 50571087, students: 60 },
   { seed: 266850631, students: 60 },
   { seed: 876342629, students: 60 },
   { seed: 892648223, students: 60 },

@@ -95,5 +95,5 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
 
 /** The other sites that a write had reached, whether they still have it or not. */
 export function copiesOf({ holders, formerHolders }: JudgedLoss, savedBy: string): readonly string[] {
-  return [...new Set([...holders, ...formerHolders])].filter((site) => site !== savedBy);
+  return [...new Set([...holders.keys(), ...formerHolders])].filter((site) => site !== savedBy);
 }

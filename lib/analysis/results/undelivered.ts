@@ -31,7 +31,7 @@ export function separateUndelivered({
       holders.size > 0 &&
       holders.size <= away.size &&
       holders.size < cities.length &&
-      [...holders].every((site) => away.has(site)));
+      holders.keys().every((site) => away.has(site)));
   const undelivered = [...saved].flatMap(([op, { by }]) => {
     const write = judge.write(op);
     return by !== null && write !== undefined && isUndelivered(write)

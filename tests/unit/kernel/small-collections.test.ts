@@ -18,8 +18,10 @@ test("small sets and maps behave as the built-in ones do, in order too", () => {
       for (const each of [map, twinMap]) each.set(key, step);
     }
     expect([[...set], set.size, set.has(key)]).toEqual([[...twinSet], twinSet.size, twinSet.has(key)]);
-    expect([[...map], map.values(), map.get(key)]).toEqual([
+    expect([map.size, map.has(key)]).toEqual([twinMap.size, twinMap.has(key)]);
+    expect([[...map], map.keys(), map.values(), map.get(key)]).toEqual([
       [...twinMap],
+      [...twinMap.keys()],
       [...twinMap.values()],
       twinMap.get(key),
     ]);

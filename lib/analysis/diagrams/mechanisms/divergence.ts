@@ -28,7 +28,8 @@ export function versionsApart(apart: Divergence, writes: readonly Write[]): read
     if (!side || !write) return [];
     const { name, sites } = side;
     // A copy that never reached another side was not merged.
-    const wasMerged = side === main || [...write.holders].some((site) => !sites.some((own) => own === site));
+    const wasMerged =
+      side === main || write.holders.keys().some((site) => !sites.some((own) => own === site));
     return wasMerged ? { name: sites.length === 1 ? null : name, sites, write } : [];
   });
   return versions.length > 1 ? versions : [];

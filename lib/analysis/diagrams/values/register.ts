@@ -44,7 +44,7 @@ function outcomeOf({ call, end }: CompletedOp, sources: ValueSources): WrittenVa
 
 /** Neither had seen the other, and some site has held both. */
 function areSiblings(a: Write, b: Write): boolean {
-  return a !== b && !saw(a, b) && !saw(b, a) && [...a.holders].some((site) => b.holders.has(site));
+  return a !== b && !saw(a, b) && !saw(b, a) && a.holders.keys().some((site) => b.holders.has(site));
 }
 
 /** A hybrid logical clock stamps a write just after the one that it replaces, if its own time is behind that. */

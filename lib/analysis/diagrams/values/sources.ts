@@ -25,7 +25,7 @@ export type Branch = Side & { readonly writes: readonly Write[] };
 /** True once the partition has healed, and each side's writes have begun to arrive at another. */
 export function hasMerged({ partition }: Divergence, branches: readonly Branch[]): boolean {
   const hasCrossed = ({ sites, writes }: Branch) =>
-    [...(writes.at(-1)?.holders ?? [])].some((holder) => !sites.some((site) => site === holder));
+    (writes.at(-1)?.holders.keys() ?? []).some((holder) => !sites.some((site) => site === holder));
   return (
     partition.healedMs !== null && branches.every((each) => each.writes.length === 0 || hasCrossed(each))
   );

@@ -27,7 +27,8 @@ function rank(writes: readonly Write[], order: Order): void {
   const highestSeenBy = createHighestSeen(writes, order);
   const ops = new Set(writes.map(({ op }) => op));
   const shownAt = new Map<string, Write>();
-  for (const write of writes.toSorted(order)) for (const site of write.holders) shownAt.set(site, write);
+  for (const write of writes.toSorted(order))
+    for (const site of write.holders.keys()) shownAt.set(site, write);
   const beatenAtOnce = new Map<Write, Write>();
   for (const write of writes) {
     const shown = highestSeenBy(write);
@@ -40,7 +41,7 @@ function rank(writes: readonly Write[], order: Order): void {
   for (const write of writes) {
     write.lostTo.clear();
     write.beatenAt.clear();
-    for (const site of parents.has(write.op) ? [] : write.holders) {
+    for (const site of parents.has(write.op) ? [] : write.holders.keys()) {
       const winner = beatenAtOnce.get(write) ?? shownAt.get(site);
       if (winner === undefined || winner === write) continue;
       write.lostTo.add(winner.op);

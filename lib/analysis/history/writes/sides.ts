@@ -113,10 +113,11 @@ function isApart(divide: Divide, made: Made): boolean {
 
 /** A split takes a moment to reach the sites, and a write can cross it meanwhile. */
 function gotThrough(divide: Divide, made: Made): boolean {
-  const { spreadMs, holders } = made.write;
-  const isEarly =
-    divide.kind === "group" && spreadMs < Math.min(divide.fromMs + stalledMs, divide.toMs ?? Infinity);
-  return isEarly && [...holders].some((site) => isIn(divide, { site }) !== isIn(divide, made));
+  if (divide.kind !== "group") return false;
+  const untilMs = Math.min(divide.fromMs + stalledMs, divide.toMs ?? Infinity);
+  return [...made.write.holders].some(
+    ([site, atMs]) => atMs < untilMs && isIn(divide, { site }) !== isIn(divide, made),
+  );
 }
 
 /** `made` is in order of time, or null if vectors cannot be used. Null for an absence in which nothing was held back. */
@@ -158,7 +159,7 @@ function divideOf(
     const others = tips.filter(({ site }) => !isOwn(site));
     const news = hasWrites ? own.filter((tip) => !isSeenBy(others, tip)) : [];
     const known = own.some(isRecent) ? own : [...own, ...tipsOf(before.filter((each) => !isRecent(each)))];
-    const hasCrossed = ({ write }: Made) => [...write.holders].some((site) => !isOwn(site));
+    const hasCrossed = ({ write }: Made) => write.holders.keys().some((site) => !isOwn(site));
     return {
       tips: own,
       seen: known.map(({ write }) => write.shadow).reduce(mergeVectors, {}),

@@ -19,6 +19,7 @@ import { rejudge } from "./rule-switch";
 import { createSurvivingLog } from "./surviving-log";
 import { createUnconfirmedWrites } from "./unconfirmed-writes";
 import {
+  addHolder,
   recordCompletion,
   removeHolder,
   survivingAttemptOf,
@@ -140,7 +141,7 @@ export function createWriteLog(): WriteLog {
     lastEpochAt.set(site, position.epoch);
     const known = attemptOf(op, position.epoch);
     const write = known ?? addAttempt(event);
-    if (!isBeforeDiskLoss(event)) write.holders.add(site);
+    if (!isBeforeDiskLoss(event)) addHolder(event, write);
     // A late report from a finished era must not revive a write that the next one dropped.
     if (write.era?.isOver !== true) write.discarded = false;
     const shown = latest(event.over);
@@ -150,7 +151,6 @@ export function createWriteLog(): WriteLog {
     write.absent = leftOutAt !== null;
     write.leftOutAt = leftOutAt && (write.leftOutAt ?? leftOutAt);
     write.errMs = Math.max(write.errMs, event.errMs);
-    write.spreadMs = Math.max(write.spreadMs, event.atMs);
     if (kind !== "append") write.leftMs = Math.min(write.leftMs, event.atMs);
     if (kind === "append") {
       write.atMs = Math.min(write.atMs, event.atMs);
@@ -186,8 +186,7 @@ export function createWriteLog(): WriteLog {
       if (isReplaced && removeHolder(site, write)) changed.add(write.key);
       if (holders.has(site) || absent || discarded || !isCopied) continue;
       if (holders.size === 0 && !formerHolders.some(wasJustThere)) continue;
-      holders.add(site);
-      write.spreadMs = event.atMs;
+      addHolder(event, write);
       write.leftMs = Math.min(write.leftMs, event.atMs);
       changed.add(write.key);
     }
@@ -204,7 +203,7 @@ export function createWriteLog(): WriteLog {
       // A primary that was never replaced, or was promoted again, still has the authoritative log.
       const isLeftBehind =
         era === null ? write.epoch < epoch && !isPrimary : holders.size < (view?.members.length ?? 0);
-      if (author !== site || !isLeftBehind || [...holders].some((holder) => !missing.includes(holder)))
+      if (author !== site || !isLeftBehind || holders.keys().some((holder) => !missing.includes(holder)))
         continue;
       write.absent = true;
       write.isStranded = era !== null;
@@ -248,12 +247,12 @@ export function createWriteLog(): WriteLog {
     changed.add(write.key);
   }
 
-  function onDiscard({ op, site, position }: EventOf<"discard">): void {
+  function onDiscard({ op, site, position, atMs }: EventOf<"discard">): void {
     const write = attemptOf(op, position.epoch);
     if (write === undefined) return;
     changed.add(write.key);
     // A Raft follower traces an uncommitted entry only as it discards it.
-    if (write.era === null && !write.formerHolders.includes(site)) write.holders.add(site);
+    if (write.era === null && !write.formerHolders.includes(site)) addHolder({ site, atMs }, write);
     removeHolder(site, write);
     // A diverged site may discard writes that the primary holds, then regain them in an untraced full sync.
     write.discarded = !logOf().isWithPrimary(write);
@@ -310,7 +309,7 @@ export function createWriteLog(): WriteLog {
   function markUndelivered(write: Write): void {
     const { era, holders, key } = write;
     const isUndelivered =
-      era !== null && holders.size <= away.size && [...holders].every((site) => away.has(site));
+      era !== null && holders.size <= away.size && holders.keys().every((site) => away.has(site));
     if (isUndelivered !== write.isUndelivered) changed.add(key);
     write.isUndelivered = isUndelivered;
   }
@@ -347,7 +346,7 @@ export function createWriteLog(): WriteLog {
         era === null &&
         end?.kind === "ok" &&
         epoch < end.epoch &&
-        ![...holders, ...formerHolders].includes(end.servedBy);
+        ![...holders.keys(), ...formerHolders].includes(end.servedBy);
       return attempts.get(op)?.every(isEarlier) === true;
     },
     mayReturn(op, unseen) {
@@ -356,7 +355,7 @@ export function createWriteLog(): WriteLog {
       if (write.era !== null) return unseen.some((site) => write.holders.has(site));
       if (write.epoch < recoveredEpoch && (write.droppedBy?.epoch ?? 0) <= recoveredEpoch) return false;
       // A crash takes an unflushed write without a trace. A site that follows the current log no longer has it.
-      return [...write.holders].some((site) => lastEpochAt.get(site) !== currentEpoch());
+      return write.holders.keys().some((site) => lastEpochAt.get(site) !== currentEpoch());
     },
     size: () => attempts.size,
     attempts: allAttempts,

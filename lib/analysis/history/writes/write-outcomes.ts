@@ -332,7 +332,7 @@ function replacesAllFields({ era, f, lww }: Write): boolean {
 /** A write to the whole record hides every older field that it lacks, but its trace names only one of them. */
 function isHiddenField(write: Write, { wholes }: KeyIndex): boolean {
   const hasMet = (whole: Write) =>
-    whole.era === write.era && [...write.holders].some((site) => whole.holders.has(site));
+    whole.era === write.era && write.holders.keys().some((site) => whole.holders.has(site));
   const last = write.f === "patch" ? wholes.findLast(hasMet) : undefined;
   if (last === undefined || byLwwOrder(last, write) <= 0 || last.lostTo.has(write.op)) return false;
   return last.f !== "patch" || !isVisible(write, last.op, memberOf(last.lww?.value ?? null, "value"));

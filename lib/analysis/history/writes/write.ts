@@ -31,8 +31,6 @@ export type Write = {
   atMs: number;
   /** When it first reached another site, if it has. */
   leftMs: number;
-  /** When it last reached a site. */
-  spreadMs: number;
   /** When its client received the result. Null while pending. */
   endedMs: number | null;
   /** The largest clock error of the nodes that reported it. */
@@ -59,8 +57,8 @@ export type Write = {
   readonly lostTo: SmallSet<string>;
   /** Per site, the write shown in its place, currently or when the disk was lost. */
   readonly beatenAt: SmallMap<string, string>;
-  /** Sites that have it on a disk that was not lost since. */
-  readonly holders: SmallSet<string>;
+  /** Sites that have it on a disk that was not lost since, each with the time at which it arrived there. */
+  readonly holders: SmallMap<string, number>;
   /** Sites that discarded it or lost their disk. */
   formerHolders: readonly string[];
   /** True once a site has discarded it, unless it was reapplied or the primary holds it. */
@@ -99,7 +97,6 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     lww,
     atMs,
     leftMs: Infinity,
-    spreadMs: atMs,
     endedMs: null,
     errMs,
     era,
@@ -113,7 +110,7 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     beatenMs: null,
     lostTo: new SmallSet(),
     beatenAt: new SmallMap(),
-    holders: new SmallSet(),
+    holders: new SmallMap(),
     formerHolders: nobody,
     discarded: false,
     absent: false,
@@ -173,9 +170,14 @@ export function stampOf({ wallMs, atMs, errMs }: Write, originMs: number) {
   return { stampMs, ...(Math.abs(stampMs - atMs) >= noticeableSkewMs + errMs && { skewMs: stampMs - atMs }) };
 }
 
+export function addHolder({ site, atMs }: Pick<Arrival, "site" | "atMs">, { holders }: Write): void {
+  if (!holders.has(site)) holders.set(site, atMs);
+}
+
 /** Returns false if the site did not hold the write. */
 export function removeHolder(site: string, write: Write): boolean {
-  const had = write.holders.delete(site);
+  const had = write.holders.has(site);
+  write.holders.delete(site);
   if (had) write.formerHolders = [...write.formerHolders, site];
   return had;
 }

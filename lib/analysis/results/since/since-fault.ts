@@ -179,7 +179,7 @@ function commonTest(copies: ReturnType<typeof copiesOf>, { anchor, history, clus
   const isLeaderless = cluster.mode === "quorum";
   // A fault takes a moment to reach the phones.
   const gotThrough = (write: Write) =>
-    write.spreadMs < anchor.atMs + stalledMs &&
+    write.holders.values().every((atMs) => atMs < anchor.atMs + stalledMs) &&
     copies.every(({ site, holds }) => (isLeaderless ? write.holders.has(site) : holds(write)));
   return (write: Write) =>
     (write.atMs < anchor.atMs || gotThrough(write)) &&

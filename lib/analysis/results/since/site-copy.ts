@@ -1,7 +1,7 @@
 /** Which writes one site has. Its own trace may be late or have gaps, so a later write vouches for earlier ones. */
 
 import { addToGroup } from "../../../kernel/lists";
-import { SmallSet } from "../../../kernel/small-collections";
+import { SmallMap } from "../../../kernel/small-collections";
 import type { Position } from "../../../protocol/position";
 import { byLwwOrder } from "../../history/writes/lww-order";
 import type { Write } from "../../history/writes/write";
@@ -15,10 +15,11 @@ export type ReportedLog = { readonly end: Position; readonly committed: number }
 export function withReportedHolders(write: Write, logs: ReadonlyMap<string, ReportedLog>): Write {
   const { place, absent, discarded, formerHolders } = write;
   if (!place || absent || discarded) return write;
-  const holders = [...logs].flatMap(([site, { end }]) =>
-    end.lsn >= place.lsn && !formerHolders.includes(site) ? site : [],
-  );
-  return holders.length === 0 ? write : { ...write, holders: new SmallSet(holders) };
+  const holders = new SmallMap<string, number>();
+  for (const [site, { end }] of logs)
+    if (end.lsn >= place.lsn && !formerHolders.includes(site))
+      holders.set(site, write.holders.get(site) ?? write.atMs);
+  return holders.size === 0 ? write : { ...write, holders };
 }
 
 /** The writes of one sequence reach a site in order, or replace one another. */

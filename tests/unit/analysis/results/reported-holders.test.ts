@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { isDropped, type Write } from "../../../../lib/analysis/history/writes/write";
 import { withReportedHolders } from "../../../../lib/analysis/results/since/site-copy";
-import { SmallSet } from "../../../../lib/kernel/small-collections";
+import { SmallMap } from "../../../../lib/kernel/small-collections";
 
 test.each([
   ["a follower's log reaches it", 60, false, false],
@@ -10,7 +10,7 @@ test.each([
 ])("[H17] an entry whose leader lost its disk, when %s", (_, lsn, absent, expected) => {
   const entry: Partial<Write> = {
     place: { epoch: 1, lsn: 60 },
-    holders: new SmallSet(),
+    holders: new SmallMap(),
     formerHolders: ["a"],
     absent,
   };
