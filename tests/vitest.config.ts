@@ -33,7 +33,7 @@ const mocked = [
 const classes = [
   "tests/contract/released-classes.test.ts",
   "tests/golden/learn.test.ts",
-  "tests/server/{act-result,agreement,certain-receipts,cli,comparison,lecture-path,offline-outage}.test.ts",
+  "tests/server/{act-result,cli,comparison,lecture-path,offline-outage}.test.ts",
   "tests/server/{one-cluster,operators,outage-clock,polls,recap,receipts,restart,seats,server-lost}.test.ts",
   "tests/server/{absent-students,map-paths,second-fault,storyboard,write-task}.test.ts",
   "tests/server/{aisle,half-the-room,joint-faults,new-disks,prediction-marks,predictions,unusual-outcome,what-if*}.test.ts",
@@ -54,7 +54,7 @@ const systems = [
 ];
 /** Too slow for the gate, at half a minute or more each: these check screens and results against a ledger. */
 const ledgers = [
-  "tests/server/{claims,full-room-merge,merge-ledger,unruly-class,voting-apart}.test.ts",
+  "tests/server/{agreement,certain-receipts,claims,full-room-merge,merge-ledger,unruly-class,voting-apart}.test.ts",
   "tests/sim/{downtime,holdings,incidents,joint-faults,lost-write-count,unruly-open-lab}.test.ts",
   "tests/unit/simulator/playback/downtime.test.ts",
 ];
