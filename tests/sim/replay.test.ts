@@ -6,6 +6,8 @@ import { findBundledScenario } from "../../lib/simulator/scenario/bundled/all";
 import { planOf } from "../../lib/simulator/scenario/plan";
 import type { ScenarioInput } from "../../lib/simulator/scenario/schema";
 import { runPlan } from "../../lib/simulator/sim/run";
+import { guaranteeRows } from "../swarm/guarantees";
+import { swarmScenario } from "../swarm/swarm";
 
 function runAndReplay(scenario: ScenarioInput) {
   const plan = planOf(scenario);
@@ -31,6 +33,15 @@ test("two concurrent votes: last-write-wins keeps one, a counter sums both, sibl
   ]);
   expect(receiptsOf("crdt").map(({ outcome }) => outcome)).toEqual(["merged", "merged"]);
   expect(receiptsOf("siblings").map(({ outcome }) => outcome)).toEqual(["sibling", "sibling"]);
+});
+
+test.each([
+  ["a put was sent before the session's read was answered", "siblings", 31_210_301],
+  ["the session moved to another site between a read and a put", "siblings-vv", 5_002],
+] as const)("replay keeps the siblings that the sites kept, although %s", (_, rule, seed) => {
+  const row = guaranteeRows.find(({ name }) => name === `active-active ${rule}`);
+  const { report, merges } = runAndReplay(swarmScenario(must(row, rule).swarm, seed));
+  expect(merges[rule]).toEqual(Object.values(report.final)[0]?.keys);
 });
 
 test("active-active replay keeps a write that a failover lost", () => {

@@ -1,3 +1,4 @@
+import { isSiblingRule } from "../../../cluster/merge/rules/siblings";
 import {
   type Arrival,
   type Completion,
@@ -34,6 +35,8 @@ type ReplayState = {
   /** The active merge rule. `isMultiWriter` is true if every site accepts writes. */
   rule: string;
   isMultiWriter: boolean;
+  /** Each write's causal context is in the trace. */
+  isContextTraced: boolean;
 };
 
 type Config = Pick<Cluster, "lww" | "app">;
@@ -67,6 +70,7 @@ function begin(config: Config): ReplayState {
     members: [],
     rule: "",
     isMultiWriter: false,
+    isContextTraced: false,
   };
 }
 
@@ -75,10 +79,11 @@ function onView(state: ReplayState, { members, merge, mode }: EventOf<"view">): 
   state.members = members;
   state.rule = merge.replace(" by field", "");
   state.isMultiWriter = everySiteWrites(mode);
+  state.isContextTraced = mode === "active-active" && isSiblingRule(state.rule);
 }
 
 function onArrival(state: ReplayState, event: Arrival): void {
-  const { sites, contexts } = state;
+  const { sites } = state;
   const { op: name, key, over, settled = [] } = event;
   const site = event.site as SiteId;
   sites.enter(site, event.kind === "append" ? event : undefined);
@@ -97,12 +102,16 @@ function onArrival(state: ReplayState, event: Arrival): void {
   }
   const op = recordedOperation(event);
   if (op === null || op.f === "get") return;
-  write(
-    state,
-    event,
-    op,
-    session === manualResolutionSession ? "held" : (contexts.get(nameOf(session, key)) ?? null),
-  );
+  write(state, event, op, session === manualResolutionSession ? "held" : contextOf(state, event));
+}
+
+/**
+ * What a write's session had read. Only sibling rules trace it. Under the others it is taken from the session's
+ * latest read, which overstates it if the write was sent before that read was answered.
+ */
+function contextOf({ contexts, isContextTraced }: ReplayState, { op, key, read }: Arrival): Vector | null {
+  const latest = contexts.get(nameOf(sessionOf(op), key)) ?? null;
+  return isContextTraced ? (read ?? (latest && {})) : latest;
 }
 
 /** Accepts a write at its original site, under the active rule or else the first rule that allows it. */

@@ -1,6 +1,5 @@
 import type { Json } from "../../../kernel/json";
 import { err, type Result } from "../../../kernel/result";
-import type { MergeRule } from "../../../protocol/cluster";
 import { limits } from "../../../protocol/limits";
 import type { WriteOperation } from "../../../protocol/operation";
 import type { TypedValue } from "../../../protocol/site/replicated-op";
@@ -23,8 +22,8 @@ export type Context = Vector | "held" | null;
 export type SiblingRule = "siblings" | "siblings-vv" | "app";
 const siblingRules = ["siblings", "siblings-vv", "app"] as const satisfies readonly SiblingRule[];
 
-export function isSiblingRule(rule: MergeRule): rule is SiblingRule {
-  return (siblingRules as readonly MergeRule[]).includes(rule);
+export function isSiblingRule(rule: string): rule is SiblingRule {
+  return siblingRules.some((each) => each === rule);
 }
 
 /** The merged value (null for an absent key), or why the siblings remain. */
