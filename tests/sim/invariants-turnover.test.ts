@@ -34,6 +34,11 @@ test.each([
   ["monitors replace a primary that forgot its re-election", "redis-sentinel, turnover", 265885315],
   ["a recovery finds the copy that a lost seed had just given", "consensus, turnover", 343644720],
   ["a retried write survives as its earlier attempt", "mysql-semisync, turnover", 714031100],
+  [
+    "a recovery awaits a new disk that copied the data and never reported",
+    "rds-multi-az, turnover",
+    636354018,
+  ],
 ])("%s (%s, seed %i)", (_, name, seed) => {
   const row = must(
     turnoverRows.find((each) => each.name === name),

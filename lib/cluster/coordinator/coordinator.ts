@@ -16,7 +16,7 @@ import {
   recordArrival,
   restartSilenceTimers,
 } from "./detector";
-import { enrol, isReplaced, trackDisk } from "./disks";
+import { enrol, isReplaced, readmit, trackDisk } from "./disks";
 import { whyIneligible } from "./eligible";
 import { replaceSeed } from "./generation";
 import { impasseOf } from "./impasse";
@@ -194,7 +194,8 @@ function onConnected(turn: Turn, member: Member, incarnation: number): void {
   }
   member.connected = true;
   pod.waitingSince ??= now;
-  if (enrol(pod, member)) persistMemory(turn);
+  const isReadmitted = readmit(pod, member);
+  if (enrol(pod, member) || isReadmitted) persistMemory(turn);
   sendView(turn, member.site);
 }
 

@@ -20,6 +20,17 @@ export function enrol(pod: PodState, { site, incarnation }: Member): boolean {
 }
 
 /**
+ * A site that connects after its disk was written off has a disk again, and may copy data onto it before any of its
+ * heartbeats gets through. Returns true if that must be persisted.
+ */
+export function readmit({ disks }: PodState, { site, incarnation }: Member): boolean {
+  const disk = disks.get(site);
+  if (disk?.state !== "lost" || incarnation <= disk.since) return false;
+  disks.set(site, { ...disk, state: "joining", since: incarnation });
+  return true;
+}
+
+/**
  * True if a site's first disk must join. It has promised nothing, so under majorities and quorums it is only a slow
  * member. Active-active sites need one that can give them the data.
  */

@@ -58,6 +58,19 @@ test("[C123] [C130] a restarted coordinator waits for the disk that has the data
   expect(pod.refused()).toMatch(/^There is nothing to recover/);
 });
 
+test("[C123] [C130] a new disk is awaited once it was sent the view, although it never reported", () => {
+  const pod = runningPod({}, ["mumbai", "pune"]);
+  logs(pod, { mumbai: [1, 4] });
+  replace(pod, "pune");
+  pod.crash("pune");
+  replace(pod, "mumbai");
+  pod.run(60_000);
+  expect(pod.snapshot()).toMatchObject({
+    view: { primary: null },
+    impasse: { survivor: "mumbai", awaited: ["pune"] },
+  });
+});
+
 test("[C130] once every disk has reported, the one with the most data is promoted", () => {
   const pod = runningPod({ preset: "postgres-sync" }, ["mumbai", "pune", "delhi", "lagos"]);
   propose(pod, "pune");
