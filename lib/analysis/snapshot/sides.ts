@@ -44,7 +44,12 @@ export function mayBeReplicating(pod: PodObservation): boolean {
 
 /** True if the cluster may be accepting writes with the help of sites that have lost the lab server. */
 export function mayWriteUnseen(sources: PodObservation): boolean {
-  return whyNobodyWrites(sources, linkedSitesOf(sources)) === null || mayWriteUnwitnessed(sources);
+  const linked = linkedSitesOf(sources);
+  return (
+    whyNobodyWrites(sources, linked) === null ||
+    mayTakeOverUnseen(linked, sources) ||
+    mayWriteUnwitnessed(sources)
+  );
 }
 
 /** The sites that the server can hear and that accept writes to a log which should have one primary. */
@@ -145,7 +150,7 @@ export function knownSides(
   pod: PodObservation,
 ): SideSnapshot[] {
   const { awaited } = pod;
-  const isUnknown = () => mayBridgeCut(linked, pod) || linked.some((site) => mayTakeOverUnseen(site, pod));
+  const isUnknown = () => mayBridgeCut(linked, pod) || mayTakeOverUnseen(linked, pod);
   if (sides.length === 0 || (!awaited && isUnknown())) return [];
   // A blackout changes no link between the sites, so it ends no partition.
   const judged = sideSnapshots(sides, sidesFrom(pod, awaited ?? linked), (site) => isStarting(site, pod));

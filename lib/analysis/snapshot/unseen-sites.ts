@@ -34,12 +34,7 @@ export function leadsUnseen(site: SiteId, linked: readonly SiteId[], pod: PodObs
   const { cluster } = view;
   const follows = (peer: SiteId) => isWorking(peer, pod) && pod.reports.get(peer)?.primary === site;
   const peers = peersOf(site, pod);
-  if (cluster.failover === "votes" && cluster.fencing.includes("majority")) {
-    const monitors = monitorsIn(view);
-    const answering = peers.filter((peer) => isWorking(peer, pod) || linked.includes(peer));
-    if (2 * [site, ...answering].filter((each) => monitors.includes(each)).length <= monitors.length)
-      return false;
-  }
+  if (lacksMajority(site, linked, pod)) return false;
   // A paused peer keeps its link, but cannot say whom it follows.
   if (isDecidedBySites(cluster))
     return peers.some((peer) => isWorking(peer, pod))
@@ -56,6 +51,15 @@ export function leadsUnseen(site: SiteId, linked: readonly SiteId[], pod: PodObs
   if (syncSet.length > 0) return peers.some((peer) => syncSet.includes(peer) && confirms(peer));
   // The empty set may belong to a later epoch. The replaced primary still waits for its own standbys.
   return site === view.primary || epoch === view.epoch || peers.some(confirms);
+}
+
+/** True if a primary must hear from a majority of the monitors, and this site would not. */
+function lacksMajority(site: SiteId, linked: readonly SiteId[], pod: PodObservation): boolean {
+  const { view } = pod.coordinator;
+  if (view.cluster.failover !== "votes" || !view.cluster.fencing.includes("majority")) return false;
+  const monitors = monitorsIn(view);
+  const answering = peersOf(site, pod).filter((peer) => isWorking(peer, pod) || linked.includes(peer));
+  return 2 * [site, ...answering].filter((each) => monitors.includes(each)).length <= monitors.length;
 }
 
 /** True if sites that have lost the server are enough to accept writes among themselves, unknown to the rest. */
@@ -79,11 +83,13 @@ export function mayWriteUnwitnessed(pod: PodObservation): boolean {
   return unwitnessed.some((site) => leadsUnseen(site, groupOf(site), pod));
 }
 
-/** True if a site that has lost the server may have made itself primary, with no running peer to report that. */
-export function mayTakeOverUnseen(site: SiteId, pod: PodObservation): boolean {
-  const { mode, failover } = pod.coordinator.view.cluster;
-  const isUnwitnessed = !peersOf(site, pod).some((peer) => isWorking(peer, pod));
-  return mode === "active-passive" && failover === "peer" && isUnwitnessed;
+/** True if one of the `linked` sites may have become primary, with no running peer to report that. */
+export function mayTakeOverUnseen(linked: readonly SiteId[], pod: PodObservation): boolean {
+  const { cluster } = pod.coordinator.view;
+  if (cluster.mode !== "active-passive" || !isDecidedBySites(cluster)) return false;
+  return linked.some(
+    (site) => !peersOf(site, pod).some((peer) => isWorking(peer, pod)) && !lacksMajority(site, linked, pod),
+  );
 }
 
 /** True if an unseen site would need no other site to acknowledge a write. */
