@@ -2,7 +2,9 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { expect } from "@playwright/test";
 import WebSocket from "ws";
+import { must } from "../../lib/kernel/assert";
 
 /** A page of a stock Firefox. */
 export type FirefoxPage = {
@@ -75,16 +77,19 @@ export async function startFirefox(program: string): Promise<Firefox> {
       if (exceptionDetails !== undefined) throw new Error(JSON.stringify(exceptionDetails));
       return (result as { value?: unknown }).value;
     }
-    /** Polls, because the accessibility tree lags behind the DOM. */
+    /** Polls, because the accessibility tree lags behind the DOM. Without pauses, that starves the page's workers. */
     async function findButton(name: string): Promise<object> {
       const locator = { type: "accessibility", value: { role: "button", name } };
-      const untilMs = Date.now() + buttonTimeoutMs;
-      do {
+      let element: object | undefined;
+      await expect(async () => {
         const { nodes } = await send("browsingContext.locateNodes", { context, locator });
-        const [element] = nodes as readonly object[];
-        if (element !== undefined) return element;
-      } while (Date.now() < untilMs);
-      throw new Error(`no button “${name}” on a page that reads: ${await read("document.body.innerText")}`);
+        [element] = nodes as readonly object[];
+        if (element === undefined)
+          throw new Error(
+            `no button “${name}” on a page that reads: ${await read("document.body.innerText")}`,
+          );
+      }).toPass({ timeout: buttonTimeoutMs });
+      return must(element, "the button");
     }
     return {
       read,
