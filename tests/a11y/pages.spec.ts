@@ -2,7 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { openSection } from "../e2e/console-page";
 import { test } from "../e2e/fixtures";
 import { command, createLab, type LabServer } from "../e2e/lab-server";
-import { openClass, openDetails, putUntilOk, run, siteOf, waitForMesh } from "../e2e/tabs";
+import { openClass, openDetails, putUntilOk, siteOf, waitForMesh, writeUntilOk } from "../e2e/tabs";
 import { axeViolations } from "./axe-violations";
 
 let server: LabServer;
@@ -73,7 +73,7 @@ test("a running seat, console and projector have no axe violations", { tag: "@ga
   const [first] = tabs;
   if (first === undefined) throw new Error("no tab");
   await putUntilOk(first, "x", "hello");
-  await run(first, "increment", "likes", 1);
+  await writeUntilOk(first, "increment", "likes", 1);
   expect(await axeViolations(first.page)).toEqual([]);
   await openDetails(first);
   await expect(first.page.getByRole("heading", { name: "“likes” under each merge rule" })).toBeVisible();

@@ -3,7 +3,7 @@ import type { Report } from "../../lib/protocol/report";
 import { test } from "./fixtures";
 import { command, createLab, lessonReport, readLab } from "./lab-server";
 import { pacedHandsOn, voteUntilShown } from "./pacing";
-import { openClass, openSeat, primaryOf, putUntilOk, run, until } from "./tabs";
+import { openClass, openSeat, primaryOf, putUntilOk, until, writeUntilOk } from "./tabs";
 
 test("a student whose scanner forgot the seat holds nobody up, and the teacher gives it back", async ({
   browser,
@@ -18,7 +18,7 @@ test("a student whose scanner forgot the seat holds nobody up, and the teacher g
   const primary = await primaryOf(tabs);
   await putUntilOk(primary, "replicated", 1);
   for (const tab of tabs) await until(tab, "has the write", ({ keys }) => "replicated" in keys);
-  await run(primary, "increment", "votes", 1);
+  await writeUntilOk(primary, "increment", "votes", 1);
   await until(primary, "is asked to close", ({ act }) => act?.prompt === "close-tab");
   await primary.page.close();
   const successor = await primaryOf(tabs.filter((tab) => tab !== primary));

@@ -161,13 +161,15 @@ export async function primaryOf(tabs: readonly Tab[]): Promise<Tab> {
   return found;
 }
 
-/** Retries a write until it is acknowledged. */
-export async function putUntilOk(tab: Tab, key: string, value: unknown): Promise<OpResult> {
+export const putUntilOk = (tab: Tab, key: string, value: unknown) => writeUntilOk(tab, "put", key, value);
+
+/** Retries a write until it is acknowledged: a site that is short of processor time refuses some. */
+export async function writeUntilOk(tab: Tab, verb: string, key: string, value: unknown): Promise<OpResult> {
   let last: OpResult | null = null;
   await expect
     .poll(
       async () => {
-        last = await run(tab, "put", key, value);
+        last = await run(tab, verb, key, value);
         return last.status;
       },
       { timeout, intervals: [50] },
