@@ -32,14 +32,14 @@ const mocked = [
 /** Too slow for `npm test`, at five seconds or more each. Most play whole classes. */
 const classes = [
   "tests/contract/released-classes.test.ts",
-  "tests/golden/learn.test.ts",
-  "tests/server/{act-result,cli,comparison,lecture-path,offline-outage}.test.ts",
+  "tests/server/{act-result,comparison,lecture-path,offline-outage}.test.ts",
   "tests/server/{one-cluster,operators,outage-clock,polls,recap,receipts,restart,seats,server-lost}.test.ts",
   "tests/server/{absent-students,map-paths,second-fault,storyboard,write-task}.test.ts",
   "tests/server/{aisle,half-the-room,joint-faults,new-disks,prediction-marks,predictions,unusual-outcome,what-if*}.test.ts",
 ];
 /** Too slow for the gate: these play every act, exercise or design. */
 const lessons = [
+  "tests/golden/learn.test.ts",
   "tests/sim/{choices,controls,design-briefs,exercise,large-class,lectures-storyboard,load-screens}.test.ts",
   "tests/sim/{act-statements,restless-class,storyboard,timelines,unruly-classes,verdicts}.test.ts",
   "tests/unit/app/{learn/challenges/hand-ins,teach/lesson/lesson}.test.ts",
@@ -47,6 +47,7 @@ const lessons = [
 /** Too slow for the gate: these play every preset, setting or documented example. */
 const systems = [
   "tests/property/site-failover.test.ts",
+  "tests/server/cli.test.ts",
   "tests/sim/{calm,capacity,check-cli,cli,deciders,examples,expected-*,late-traces,live-switches}.test.ts",
   "tests/sim/{long-partition,measured,mechanisms,messages,outages,routing-and-failback,settings}.test.ts",
   "tests/sim/{standbys,switches,why-pictures}.test.ts",
@@ -116,7 +117,7 @@ export default defineConfig({
       }),
       inNode("server", {
         include: realTime,
-        exclude: [...integration, ...mocked, ...timed, ...classes, ...ledgers],
+        exclude: [...integration, ...mocked, ...timed, ...classes, ...systems, ...ledgers],
       }),
       inNode("classes", { include: classes }),
       inNode("sim", {
