@@ -8,7 +8,7 @@ import { isPromotionOf } from "../../history/cluster/primaries";
 import type { Interval } from "../../history/interval";
 import { reportedRecoveries } from "../../history/writes/recovery-losses";
 import { type Candidate, type Evidence, endTogether, overlap } from "./evidence";
-import { findFailover, findRecovery, isTakeover, type Takeover } from "./failovers";
+import { findFailover, findRecovery, isTakeover, spanOfTakeover, type Takeover } from "./failovers";
 import {
   describeFaults,
   type EndedFault,
@@ -63,17 +63,17 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
     (each) => !injected.some((partition) => endedWith(partition).includes(each)),
   );
 
+  const isRemembered = ({ fromMs, toMs }: Interval) =>
+    fromMs >= forgottenUntilMs && toMs >= evidence.partitions.forgottenUntilMs();
+  // A failover is measured at every poll, so the forgotten ones are left out first.
+  const failovers = ownTakeovers
+    .filter((change) => isRemembered(spanOfTakeover(change)))
+    .map((change) => {
+      const delays = reported.filter((each) => heldUpPromotion(each, change));
+      return findFailover(change, { faults: describeFaults(delays, evidence), partitions }, evidence);
+    });
   const single = [
-    ...ownTakeovers.map((change) =>
-      findFailover(
-        change,
-        describeFaults(
-          reported.filter((each) => heldUpPromotion(each, change)),
-          evidence,
-        ),
-        evidence,
-      ),
-    ),
+    ...failovers,
     ...recoveries.flatMap((each) => findRecovery(each, evidence) ?? []),
     ...groupByRepair(ownFaults).map((group) => findRepair(group, evidence)),
     ...healed.map((each) => {
@@ -89,9 +89,7 @@ export function findExperiments(evidence: Evidence, forgottenUntilMs: number): r
       (joint) => findJointFault(joint, { takeovers, faults: reported, healed }, evidence) ?? [],
     ),
   ]
-    .filter(
-      ({ fromMs, toMs }) => fromMs >= forgottenUntilMs && toMs >= evidence.partitions.forgottenUntilMs(),
-    )
+    .filter(isRemembered)
     .sort((a, b) => a.toMs - b.toMs);
 }
 

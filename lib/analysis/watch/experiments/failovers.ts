@@ -5,6 +5,7 @@ import type { Mechanism } from "../../../protocol/lab/mechanism";
 import { type Failover, notMeasured, type PartitionPart } from "../../../protocol/lab/result/parts";
 import { takeoverTimeline } from "../../diagrams/timelines/free-play";
 import type { ExplainedChange } from "../../history/cluster/causes";
+import type { Partition } from "../../history/cluster/partitions";
 import { isPromotionOf } from "../../history/cluster/primaries";
 import type { reportedRecoveries } from "../../history/writes/recovery-losses";
 import { mayHaveLostMore } from "../../history/writes/unseen-writes";
@@ -64,17 +65,21 @@ function asCandidate(span: Span, found: FoundExperiment): Candidate {
   return { ...candidate, derive: () => found };
 }
 
+export const spanOfTakeover = ({ failedMs, decidedMs, promotedMs, cause }: Takeover): Span => ({
+  kind: "failover",
+  fromMs: failedMs ?? decidedMs,
+  toMs: promotedMs,
+  isInjected: cause?.cause === "planned",
+});
+
 /** `faults` had to be repaired before it could happen. */
-export function findFailover(change: Takeover, faults: readonly string[], evidence: Evidence): Candidate {
-  const span = {
-    kind: "failover",
-    fromMs: change.failedMs ?? change.decidedMs,
-    toMs: change.promotedMs,
-    isInjected: change.cause?.cause === "planned",
-  } as const;
-  const split = evidence.partitions
-    .all()
-    .find((each) => each.isInjected && isDuring(periodOf(each), span.toMs));
+export function findFailover(
+  change: Takeover,
+  { faults, partitions }: { readonly faults: readonly string[]; readonly partitions: readonly Partition[] },
+  evidence: Evidence,
+): Candidate {
+  const span = spanOfTakeover(change);
+  const split = partitions.find((each) => each.isInjected && isDuring(periodOf(each), span.toMs));
   const sides = split?.sides.map(({ name, sites }): PartitionPart["sides"][number] => ({
     name,
     sites: [...sites],
