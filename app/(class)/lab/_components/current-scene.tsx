@@ -7,7 +7,7 @@ import { useSettled } from "@/app/_shared/ui/use-settled";
 import { unreachable } from "@/lib/kernel/assert";
 import { votesKey } from "@/lib/protocol/lab/holding";
 import type { RunningSeat, Seat } from "@/lib/tab/view-model";
-import { lazyScene } from "./lazy-scene";
+import { lazyScene, loadingScene } from "./lazy-scene";
 import { SideQuestion } from "./lazy-side-question";
 import { OpenLabScene } from "./open-lab/open-lab-scene";
 import { offersDetails, type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
@@ -189,6 +189,8 @@ export function CurrentScene({
       return <ReviewScene view={view} footer={footer} />;
     case "lobby":
       return <Lobby seat={seat} view={view} />;
+    case "loading":
+      return loadingScene;
     case "lesson-over":
       return <LessonOver view={view} />;
     case "question":

@@ -16,6 +16,7 @@ type Scene =
   | "paused"
   | "frozen"
   | "lobby"
+  | "loading"
   | "stop"
   | "terms"
   | "question"
@@ -59,6 +60,8 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (view.snapshot?.lesson?.isOver === true) return "lesson-over";
   if (stop) return "stop";
   if (view.part === "waiting" && view.act?.step !== "explain") return "lobby";
+  // Until the first snapshot, a lesson looks like a lab without one.
+  if (view.snapshot === null) return "loading";
   const { act } = view;
   if (slide === "terms" || slide === "remedy") return "terms";
   if (act?.step === "predict" && (act.question || shared?.poll)) return "question";

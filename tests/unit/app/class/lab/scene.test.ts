@@ -62,6 +62,11 @@ test("a lost write is shown once, after the partition heals and the break step e
   expect(sceneOf(after, new Set([lostWrite.op]))).toBe("task");
 });
 
+test("a latecomer is given no task before the lab has said whether there is a lesson", () => {
+  for (const seat of [aClientSeat("tokyo", healthy), siteSeat("tokyo", healthy)])
+    expect(sceneOf({ ...seat, snapshot: null, podSnapshot: null }, noneDismissed)).toBe("loading");
+});
+
 test("the most urgent scene takes precedence", () => {
   const predicting = siteSeat("tokyo", healthy, {
     act: act({ step: "predict", question }),
