@@ -46,6 +46,16 @@ test("a class's replay link opens the recording, its consistency checks and What
   await expect(page.getByRole("heading", { level: 1 })).toContainText("incomplete");
 });
 
+test("without a lesson, the replay opens on the latest system", async ({ server, page }) => {
+  const lab = await createLab(server, { oneCluster: true, preset: "postgres-async" });
+  await command(server, lab, { do: "addBots", count: 3 });
+  await command(server, lab, { do: "configure", cluster: { preset: "yjs" } });
+  await page.goto(`${server.origin}/replay/${lab.code}#${lab.replayToken}`);
+  const runs = page.getByRole("combobox", { name: "Act" });
+  await expect(runs.getByRole("option").first()).toContainText("PostgreSQL");
+  await expect(runs.locator("option:checked")).toContainText("Yjs");
+});
+
 test("an external history is checked and its counterexample is shown", async ({ server, page }) => {
   const calls = [
     "{:process 0, :type :invoke, :f :write, :value 1}",

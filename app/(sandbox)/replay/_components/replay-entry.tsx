@@ -81,6 +81,7 @@ type ClassRecordings = {
   readonly title: string;
   readonly lang?: string | undefined;
   readonly recordings: readonly RecordingSource[];
+  readonly first: number;
 };
 
 /** Replays a recorded class act by act. The URL fragment holds the access token. */
@@ -91,7 +92,8 @@ export function ClassEntry({ code }: { readonly code: string }) {
     const token = trimLink(location.hash).slice(1).split("&")[0] ?? "";
     void readRecordings(code, token).then((read) => {
       if (!read.ok) return setFound(read.error);
-      const recordings = read.value.runs.map(
+      const { title, lang, runs } = read.value;
+      const recordings = runs.map(
         ({ name, system, pod }): RecordingSource => ({
           name: system ?? name,
           read: async () => {
@@ -100,7 +102,9 @@ export function ClassEntry({ code }: { readonly code: string }) {
           },
         }),
       );
-      setFound({ title: read.value.title, lang: read.value.lang, recordings });
+      // Without a lesson, the first run is often just the wait before the teacher chose a system.
+      const first = runs.some(({ system }) => system !== undefined) ? runs.length - 1 : 0;
+      setFound({ title, lang, recordings, first });
     });
   }, [code]);
   if (found === null) {
