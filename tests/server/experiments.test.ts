@@ -149,7 +149,7 @@ test("losses within a side are told from the partition's own", () =>
     await lab.vote(2, 3);
     await lab.command({ do: "repair" });
     expect(projected(lab)).toBe(
-      `${kept(4, 2, "The Tokyo side")} Even within a side, this rule drops simultaneous votes: 1 of those lost.`,
+      `${kept(4, 2, "The Tokyo side")} Simultaneous votes within a side caused 1 of the losses.`,
     );
   }));
 

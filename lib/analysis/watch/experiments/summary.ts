@@ -206,8 +206,7 @@ export function describeLww({ bySide, isByUpdates }: Merge): string {
       : "was written last";
   const sentences = [
     winner && `${describeTotalOf(winner.name)} ${why}.`,
-    overwritten > 0 &&
-      `Even within a side, this rule drops simultaneous votes: ${overwritten} of those lost.`,
+    overwritten > 0 && `Simultaneous votes within a side caused ${overwritten} of the losses.`,
   ];
   return sentences.filter(Boolean).join(" ");
 }
