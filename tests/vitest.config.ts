@@ -29,13 +29,16 @@ const mocked = [
   "tests/server/banner.test.ts",
   "tests/unit/cluster/runtime/compression.test.ts",
 ];
-/** Too slow for `npm test`, at five seconds or more each. Most play whole classes. */
+/** Too slow for the gate, at five seconds or more each. Most play whole classes. */
 const classes = [
   "tests/contract/released-classes.test.ts",
   "tests/server/{act-result,comparison,lecture-path,offline-outage}.test.ts",
   "tests/server/{one-cluster,operators,outage-clock,polls,recap,receipts,restart,seats,server-lost}.test.ts",
   "tests/server/{absent-students,map-paths,second-fault,storyboard,write-task}.test.ts",
   "tests/server/{aisle,half-the-room,joint-faults,new-disks,prediction-marks,predictions,unusual-outcome,what-if*}.test.ts",
+  "tests/server/{commentary,durations,endings,hang-up,late-upload,live-report,offline-text,tiles}.test.ts",
+  "tests/server/{overlapping-faults,phones-in-a-split,recovery-results,report-rounds}.test.ts",
+  "tests/server/{server-outage,since-fault,store-outage,try-page}.test.ts",
 ];
 /** Too slow for the gate: these play every act, exercise or design. */
 const lessons = [
