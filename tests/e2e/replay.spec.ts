@@ -49,7 +49,7 @@ test("a class's replay link opens the recording, its consistency checks and What
 test("without a lesson, the replay opens on the latest system", async ({ server, page }) => {
   const lab = await createLab(server, { oneCluster: true, preset: "postgres-async" });
   await command(server, lab, { do: "addBots", count: 3 });
-  await command(server, lab, { do: "configure", cluster: { preset: "yjs" } });
+  await command(server, lab, { do: "reset", cluster: { preset: "yjs" } });
   await page.goto(`${server.origin}/replay/${lab.code}#${lab.replayToken}`);
   const runs = page.getByRole("combobox", { name: "Act" });
   await expect(runs.getByRole("option").first()).toContainText("PostgreSQL");
