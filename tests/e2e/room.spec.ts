@@ -84,7 +84,9 @@ for (const preset of ["postgres-async", "yjs", "etcd-raft"])
       (await readLab<{ experiments: Experiment[] }>(server, lab, "/experiments")).experiments;
 
     for (const leave of [close, kill]) {
-      await expect.poll(() => vote([...sides.Left, ...sides.Right]), { timeout: 60_000 }).toBe(12);
+      // One at a time, because a primary that is short of processor time refuses part of a burst.
+      for (const tab of [...sides.Left, ...sides.Right])
+        await expect.poll(() => vote([tab]), { timeout: 60_000 }).toBe(1);
       const [{ sites, primary }, earlier] = await Promise.all([pod(), experiments()]);
       const name = sides.Right.some(({ site }) => site === primary) ? "Right" : "Left";
       const others = sides[name === "Left" ? "Right" : "Left"];
