@@ -39,7 +39,7 @@ test("with WebSocket and WebRTC blocked, a class completes an act over HTTP poll
   await step("Predict");
   await pressNext(teacher);
   await step("Break");
-  await pressNext(teacher);
+  // Next would bring the partition forward, perhaps to before any write has been replicated.
   await crashAndRestartWhenAsked(students);
   await step("Explain");
   await showTakeaway(teacher);
