@@ -46,7 +46,7 @@ const layout = playwright("layout", [...projects("untimed"), "--workers=2"]);
 const long = playwright("long", projects("long", "long in windows"));
 const timed = playwright("timed-browsers", projects("timed"));
 
-/** `.ci/run` has `code` and `node`, and then `seeds`, `drivers` and `smoke`. */
+/** `.ci/run` has `code` and `node`, then `seeds` beside `drivers`, and then `smoke`. */
 export const suites = {
   code: [
     { name: "types", args: ["node_modules/typescript/bin/tsc", "--incremental", "false"] },

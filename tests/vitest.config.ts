@@ -50,12 +50,12 @@ const lessons = [
   "tests/sim/{act-statements,restless-class,storyboard,timelines,unruly-classes,verdicts}.test.ts",
   "tests/unit/app/{learn/challenges/hand-ins,teach/lesson/lesson}.test.ts",
 ];
-/** Too slow for the gate: these play every preset, setting or documented example. */
+/** Too slow for the gate: these play every preset, setting, planted bug or documented example. */
 const systems = [
   "tests/property/site-failover.test.ts",
   "tests/server/cli.test.ts",
   "tests/sim/{calm,capacity,check-cli,cli,deciders,examples,expected-*,late-traces,live-switches}.test.ts",
-  "tests/sim/{long-partition,measured,mechanisms,messages,outages,routing-and-failback,settings}.test.ts",
+  "tests/sim/{long-partition,measured,mechanisms,messages,mutants,outages,routing-and-failback,settings}.test.ts",
   "tests/sim/{act-result,fault-results,one-rule,pictures,refused-steps,split-brain-and-vectors}.test.ts",
   "tests/sim/{standbys,switches,unruly-class-regressions,unruly-turnover,values,why-pictures}.test.ts",
   "tests/unit/corpus.test.ts",
