@@ -64,6 +64,7 @@ test.each([
   ["a value that outlived its tombstone spreads in the next round of anti-entropy", 157611615],
   ["a sibling is kept although an absent site has built on it", 711453700],
   ["beside bounded counters too, a heal applies plain values in causal order [M27]", 846500870],
+  ["a vote is not lost to an identical one that only an absent site has", 10926110],
 ])("%s (seed %i)", async (_, seed) => {
   expect((await judgeSeed(seed)).finding.faults).toEqual([]);
 });

@@ -136,7 +136,7 @@ export function outcomesForKey(
 
   /** Identical additions that collapsed into one revision count once, for the one that was built on or won. */
   function isCountedByAnother(write: Write): boolean {
-    const same = sameAs.get(write.op);
+    const same = sameAs.get(write.op)?.filter((other) => other === write || canBeat(other, write));
     if (same === undefined || hasSurvivingChild(write)) return false;
     const isUnbeaten = ({ lostTo }: Write) => !same.some(({ op }) => lostTo.has(op));
     return write !== (same.find(hasSurvivingChild) ?? same.find(isUnbeaten) ?? same[0]);
