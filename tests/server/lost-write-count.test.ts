@@ -193,3 +193,17 @@ test.each(["postgres-async", "dynamodb-global-tables"])(
       }
     }),
 );
+
+test("[M51] under CouchDB's rule, identical votes on two sides are lost only once they have met", () =>
+  inOpenLab({ preset: "couchdb", students: 3 }, async (lab) => {
+    const { vote, shown } = withOracle(lab);
+    const lost = async () => [lab.pod().figures.lostWrites, (await lab.report()).metrics.lostWrites];
+    await lab.command({ do: "partition", groups: [[lab.phone(0).site]] }, 2_000);
+    for (const voter of [0, 1]) await vote(voter, 2);
+    await lab.time.sleep(3_000);
+    expect(await lost()).toEqual([0, 0]);
+
+    await lab.command({ do: "repair" }, 15_000);
+    await shown();
+    expect(await lost()).toEqual([2, 2]);
+  }));

@@ -17,7 +17,7 @@ import {
 } from "./key-state";
 import { byLwwOrder } from "./lww-order";
 import { isVisible, memberOf } from "./visible";
-import { hasRead, saw, type Write } from "./write";
+import { hasRead, haveMet, saw, type Write } from "./write";
 import {
   canEmpty,
   isFieldRegisterWrite,
@@ -134,9 +134,10 @@ export function outcomesForKey(
     return (children.get(write.op) ?? []).every((child) => outcomeOf(child) === "erased");
   }
 
-  /** Identical additions that collapsed into one revision count once, for the one that was built on or won. */
+  /** Identical additions collapse where they meet. They count once, for the one that was built on or won. */
   function isCountedByAnother(write: Write): boolean {
-    const same = sameAs.get(write.op)?.filter((other) => other === write || canBeat(other, write));
+    const isRival = (other: Write) => canBeat(other, write) && haveMet(other, write);
+    const same = sameAs.get(write.op)?.filter((other) => other === write || isRival(other));
     if (same === undefined || hasSurvivingChild(write)) return false;
     const isUnbeaten = ({ lostTo }: Write) => !same.some(({ op }) => lostTo.has(op));
     return write !== (same.find(hasSurvivingChild) ?? same.find(isUnbeaten) ?? same[0]);
@@ -331,9 +332,8 @@ function replacesAllFields({ era, f, lww }: Write): boolean {
 
 /** A write to the whole record hides every older field that it lacks, but its trace names only one of them. */
 function isHiddenField(write: Write, { wholes }: KeyIndex): boolean {
-  const hasMet = (whole: Write) =>
-    whole.era === write.era && write.holders.keys().some((site) => whole.holders.has(site));
-  const last = write.f === "patch" ? wholes.findLast(hasMet) : undefined;
+  const isRival = (whole: Write) => whole.era === write.era && haveMet(write, whole);
+  const last = write.f === "patch" ? wholes.findLast(isRival) : undefined;
   if (last === undefined || byLwwOrder(last, write) <= 0 || last.lostTo.has(write.op)) return false;
   return last.f !== "patch" || !isVisible(write, last.op, memberOf(last.lww?.value ?? null, "value"));
 }
@@ -353,7 +353,7 @@ function isInForce(write: Write, { version, value }: FinalKey, key: KeyIndex): b
 
 /**
  * Under `revision-tree` equal edits of one revision are one revision (M51), so equal additions count once. Maps each
- * addition to all that became one revision with it; empty under other rules.
+ * addition to all that made the same revision; empty under other rules.
  */
 function sameRevisions(keyWrites: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
   const same = new Map<string, Write[]>();

@@ -154,6 +154,9 @@ export function hasRead(later: Write, { dot, key, era, read }: Write): boolean {
 /** True if the write is no longer part of the cluster's data, although a site may still have it. */
 export const isDropped = ({ absent, discarded, holders }: Write) => absent || discarded || holders.size === 0;
 
+/** True if some site holds both writes. */
+export const haveMet = (a: Write, b: Write) => a.holders.keys().some((site) => b.holders.has(site));
+
 export const isVote = ({ key, f, arg }: Write) => key === votesKey && f === "increment" && arg === 1;
 
 /** On the pod's clock, which any `view` relates to wall time. Until its author reports a write, only its timestamp tells. */
