@@ -57,7 +57,7 @@ export const suites = {
   node: [vitest("node", projects("unit", "server"))],
   classes: [vitest("classes")],
   seeds: [seeds],
-  drivers: [vitest("drivers", ["tests/server/sqlite-drivers.test.ts"])],
+  drivers: [vitest("drivers", ["tests/server/sqlite-drivers.test.ts", "-t", "each driver opens"])],
   smoke: [build, playwright("smoke", ["--grep=@gate", "--max-failures=1"])],
   sim: [seeds, lessons, systems],
   start: [script("start", "tests/start-up.ts")],

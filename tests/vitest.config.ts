@@ -39,7 +39,8 @@ const classes = [
   "tests/server/{commentary,durations,endings,hang-up,late-upload,live-report,offline-text,tiles}.test.ts",
   "tests/server/{overlapping-faults,phones-in-a-split,recovery-results,report-rounds}.test.ts",
   "tests/server/{server-outage,since-fault,store-outage,try-page}.test.ts",
-  "tests/server/{experiments,lost-write-count}.test.ts",
+  "tests/server/{experiments,lost-write-count,student-text}.test.ts",
+  "tests/unit/cluster/engine/heal.test.ts",
   "tests/unit/app/{learn/challenges/playback,shared/map/geometry,shared/map/large-classes}.test.ts",
   "tests/unit/{missing-programs,simulator/verify/guarantees,teaching/compare/compare}.test.ts",
 ];
@@ -54,7 +55,7 @@ const lessons = [
 const systems = [
   "tests/property/site-failover.test.ts",
   "tests/server/cli.test.ts",
-  "tests/sim/{calm,capacity,check-cli,cli,deciders,examples,expected-*,late-traces,live-switches}.test.ts",
+  "tests/sim/{bundled,calm,capacity,check-cli,cli,deciders,examples,expected-*,late-traces,live-switches}.test.ts",
   "tests/sim/{long-partition,measured,mechanisms,messages,mutants,outages,routing-and-failback,settings}.test.ts",
   "tests/sim/{act-result,fault-results,one-rule,pictures,refused-steps,split-brain-and-vectors}.test.ts",
   "tests/sim/{standbys,switches,unruly-class-regressions,unruly-turnover,values,why-pictures}.test.ts",

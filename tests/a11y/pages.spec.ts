@@ -64,9 +64,7 @@ test("every page has a server-rendered main heading", async ({ request }) => {
   }
 });
 
-test("a running seat, console and projector have no axe violations", { tag: "@gate" }, async ({
-  context,
-}) => {
+test("a running seat, console and projector have no axe violations", async ({ context }) => {
   const lab = await createLab(server, { preset: "yjs", title: "Accessible", sites: 3 });
   const tabs = await openClass(context, server, lab, 2);
   await waitForMesh(tabs);

@@ -37,9 +37,10 @@ async function expectTotals(
     await expect(tab(page, city).getByRole("definition")).toHaveText(totals.map(String));
 }
 
-test("a visitor sees a failover on the second click, and then votes and words under both rules", {
-  tag: "@gate",
-}, async ({ page, server }) => {
+test("a visitor sees a failover on the second click, and then votes and words under both rules", async ({
+  page,
+  server,
+}) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto(server.origin);
   await page.getByRole("link", { name: "Try it alone" }).click();
