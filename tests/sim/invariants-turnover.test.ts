@@ -31,6 +31,7 @@ test.each([
     "consensus, a core healed, turnover",
     153604000,
   ],
+  ["the operator gives up a new disk that never got through", "async, a core healed, turnover", 248052352],
   ["monitors replace a primary that forgot its re-election", "redis-sentinel, turnover", 265885315],
   ["a recovery finds the copy that a lost seed had just given", "consensus, turnover", 343644720],
   ["a retried write survives as its earlier attempt", "mysql-semisync, turnover", 714031100],

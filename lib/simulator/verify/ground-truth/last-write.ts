@@ -35,9 +35,8 @@ function settleWithOperator(plan: Plan, world: World): boolean {
     if (repairAndSettle({ ...plan, settleMs: Math.min(leftMs, patienceMs) }, world)) return true;
     const { cluster } = world.coordinator.view();
     const healed = healedHosts(plan, world);
-    // The coordinator cannot know that a newcomer which was cut off as it arrived has stored nothing.
-    const mayHaveData = ({ site, disk, isUp }: SimSite) =>
-      disk.read().length > 0 || (isUp() && plan.newcomers?.some((each) => each.site === site));
+    // The coordinator cannot know that a new disk which was cut off as it arrived has stored nothing.
+    const mayHaveData = ({ disk, isUp }: SimSite) => disk.read().length > 0 || isUp();
     const isDiskAbsent = world.hosts.some((host) => !healed.includes(host) && mayHaveData(host));
     const isManual = cluster.mode === "active-passive" && ["manual", "none"].includes(cluster.failover);
     if (isDiskAbsent || isManual) world.perform({ do: "recover" });
