@@ -6,7 +6,7 @@ import type { ValueItem, ValueVersion } from "../../../protocol/lab/values";
 import { manualResolutionSession } from "../../../protocol/verb";
 import type { CompletedOp } from "../../history/operations";
 import { isLoss } from "../../history/writes/key-state";
-import { saw, siteOf, stampOf, type Write } from "../../history/writes/write";
+import { haveMet, saw, siteOf, stampOf, type Write } from "../../history/writes/write";
 import type { ValueSources, Versions } from "./sources";
 
 const maxValues = 4;
@@ -44,7 +44,7 @@ function outcomeOf({ call, end }: CompletedOp, sources: ValueSources): WrittenVa
 
 /** Neither had seen the other, and some site has held both. */
 function areSiblings(a: Write, b: Write): boolean {
-  return a !== b && !saw(a, b) && !saw(b, a) && a.holders.keys().some((site) => b.holders.has(site));
+  return a !== b && !saw(a, b) && !saw(b, a) && haveMet(a, b);
 }
 
 /** A hybrid logical clock stamps a write just after the one that it replaces, if its own time is behind that. */
@@ -89,7 +89,7 @@ export function registerVersionsOf(sources: ValueSources): Versions {
     };
   });
   const isApart = divergence !== null && divergence.partition.healedMs === null;
-  const haveMet = writes.every(({ holders }) => puts.every(({ site }) => holders.has(site)));
+  const haveAllMet = writes.every(({ holders }) => puts.every(({ site }) => holders.has(site)));
   const merged = puts.flatMap(({ value, outcome, call }, i): ValueItem | [] => {
     if (outcome === "replaced" || outcome === "rejected") return [];
     if (outcome === "lost") return { value, state: "lost" };
@@ -104,7 +104,7 @@ export function registerVersionsOf(sources: ValueSources): Versions {
   });
   return {
     versions,
-    merged: puts.length > 1 && haveMet && !isApart ? merged : null,
+    merged: puts.length > 1 && haveAllMet && !isApart ? merged : null,
     ...(chosen && { resolution: { site: chosen.site, value: chosen.value } }),
   };
 }
