@@ -39,6 +39,10 @@ type Options = {
 
 const pollEveryMs = 500;
 
+/** A blackout enters the trace when it ends. Until then, an outage within it would be blamed on some site. */
+const tracedUntilMs = ({ watermark, trace, reachability }: Pod) =>
+  Math.min(watermark.untilMs(), trace.nowMs() - reachability.blackout.forMs());
+
 /** The pictures are complete once the traces have caught up with the last change, and cover their context. */
 const completeAtMs = (pod: Pod, { result }: ExperimentFigures) =>
   Math.max(pod.trace.nowMs(), result.untilMs + contextMs);
@@ -113,7 +117,7 @@ export function createExperiments({ log, clock, pods, pastActs, pages, onChange,
     await readEarlier();
     for (const pod of pods()) {
       await pod.loadStoredTrace();
-      const untilMs = pod.watermark.untilMs();
+      const untilMs = tracedUntilMs(pod);
       if (pods().includes(pod))
         for (const candidate of dueCandidates(pod, untilMs)) record(pod, candidate, untilMs);
     }
@@ -136,7 +140,7 @@ export function createExperiments({ log, clock, pods, pastActs, pages, onChange,
 
   const isRedrawDue = ({ id }: Experiment, untilMs: number) => (redrawAtMs.get(id) ?? Infinity) <= untilMs;
 
-  /** `untilMs` is the watermark. `isLast`: the pod is closing, so its sites will settle no further. */
+  /** The trace is complete up to `untilMs`. `isLast`: the pod is closing, so its sites will settle no further. */
   function record(pod: Pod, candidate: Candidate, untilMs: number, isLast = false): void {
     const [known, ...others] = all().filter((each) => each.pod === pod.id && isRecordOf(candidate, each));
     const isRedraw = known !== undefined && isRedrawDue(known, untilMs);
@@ -200,7 +204,7 @@ export function createExperiments({ log, clock, pods, pastActs, pages, onChange,
     if (pod === undefined || !pods().includes(pod)) return;
     // Events may have arrived since the poll, so the candidate is looked up again.
     const candidate = pod.experiments().find((each) => each.key === key);
-    if (candidate) record(pod, candidate, pod.watermark.untilMs());
+    if (candidate) record(pod, candidate, tracedUntilMs(pod));
   }
 
   const stopPolling = every(clock, pollEveryMs, () => {
@@ -208,9 +212,7 @@ export function createExperiments({ log, clock, pods, pastActs, pages, onChange,
     if (unread.length > 0) return void readEarlier();
     if (queue.length > 0) return;
     for (const pod of pods()) keepSharedPage(pod);
-    queue = pods().flatMap((pod) =>
-      dueCandidates(pod, pod.watermark.untilMs()).map(({ key }) => ({ pod, key })),
-    );
+    queue = pods().flatMap((pod) => dueCandidates(pod, tracedUntilMs(pod)).map(({ key }) => ({ pod, key })));
     deriveNext();
   });
 

@@ -11,6 +11,8 @@ import type { SeatState } from "../lab/state";
 export type Blackout = {
   readonly recordContact: (site: SiteId) => void;
   readonly isOn: () => boolean;
+  /** How long it has lasted so far; 0 if there is none. */
+  readonly forMs: () => number;
   /** The sites that have yet to reconnect. Empty unless there is a blackout. */
   readonly awaited: () => readonly SiteId[];
   readonly close: () => void;
@@ -129,6 +131,7 @@ export function createBlackout(options: BlackoutOptions): Blackout {
       contacts.set(site, { firstMs: firstMs ?? lastMs, lastMs });
     },
     isOn: () => wait !== null,
+    forMs: () => (wait === null ? 0 : timing.now() - wait.fromMs),
     awaited,
     close: every(timing, tickMs, tick),
   };

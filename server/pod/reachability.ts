@@ -24,7 +24,7 @@ export type Reachability = {
   readonly unreachable: () => readonly SiteId[];
   /** The site has only just come back, so its first heartbeat may still be on its way. */
   readonly isReturning: (site: SiteId) => boolean;
-  readonly blackout: Pick<Blackout, "isOn" | "awaited">;
+  readonly blackout: Pick<Blackout, "isOn" | "forMs" | "awaited">;
   readonly close: () => void;
 };
 

@@ -171,6 +171,25 @@ test("a phone that locks and merges again does not answer the question", () =>
     expect(sceneOf(lab.lab().snapshot()).show).toBe("prediction");
   }));
 
+test("a reload while the restarted server still waits for its class does not answer the question", () =>
+  inOpenLab({ preset: "postgres-async", students: 4 }, async (lab) => {
+    await lab.vote(3);
+    await lab.command({ do: "ask", topic: "loss" }, 1000);
+    lab.server.inject({ kind: "crash", forMs: 2500 });
+    lab.phone(3).setNetwork({ hasServer: false });
+    await lab.time.sleep(6000);
+    lab.phone(0).close(false);
+    await lab.time.sleep(1300);
+    await lab.phone(0).reopen();
+    await lab.time.sleep(5000);
+    lab.phone(3).setNetwork({ hasServer: true });
+    await lab.time.sleep(10_000);
+    expect(lab.experiments()).toEqual([]);
+
+    await lab.command({ do: "crash", site: primaryOf(lab) }, 15_000);
+    expect(lab.experiments()).toMatchObject([{ kind: "failover", prediction: { truth: 1 } }]);
+  }));
+
 test.for<[string, Command[]]>([
   ["a reset", [{ do: "reset" }]],
   ["another setting", [{ do: "configure", cluster: { writeAt: "reject" } }]],
