@@ -76,6 +76,10 @@ describe("failover decided by the sites, under random faults", () => {
     expect(swarm(520027, votes(2, false)).isSettled).toBe(true);
   });
 
+  test("[E141] a primary that wins a tie is adopted, although its promotion came late (seed 288397085)", () => {
+    expect(swarm(288397085, votes(2, false)).isSettled).toBe(true);
+  });
+
   test("[E133] without majority voting, and with peer failover, the ledger balances and replicas converge", () => {
     let ties = 0;
     for (const seed of seeds) {

@@ -5,7 +5,14 @@ import type { SiteMessage, SiteMessageOf } from "../../../protocol/site/message"
 import type { View } from "../../../protocol/view";
 import { isNamedPrimary, leads } from "../heartbeat";
 import { persistMeta } from "../journal";
-import { isInitialView, type Leadership, needsNewEpoch, outranks, resumesAfterRestart } from "../leadership";
+import {
+  isInitialView,
+  type Leadership,
+  needsNewEpoch,
+  nobodyLeads,
+  outranks,
+  resumesAfterRestart,
+} from "../leadership";
 import type { Shell } from "../shell";
 import { isFirstIncarnation, note, peersOf, send, whenDurable } from "../site";
 import type { DeciderPart, MonitorView, SiteOpinion } from "../types";
@@ -244,13 +251,15 @@ function onConfiguration(
   applyToSite(shell, claim, converts);
 }
 
-/** Updates the configuration when a site reports being primary in a later epoch. */
+/** Updates the configuration when a site reports being primary in a later epoch, or wins a tie. */
 function adopt(monitor: Monitor, from: SiteId, { leads: isLeading, epoch }: PingReport): void {
   const { site } = monitor.shell;
-  if (!isLeading || epoch <= (site.configuration?.epoch ?? 0)) return;
+  if (!isLeading) return;
   const isOwn = from === site.identity.site;
   const reason = isOwn ? site.leadership.reason : `${cityOf(from)} has become primary in epoch ${epoch}.`;
-  configure(monitor, { epoch, primary: from, reason });
+  const claim = { epoch, primary: from, reason };
+  if (!outranks(claim, site.configuration ?? nobodyLeads, site.view?.members ?? [])) return;
+  configure(monitor, claim);
   publish(monitor);
 }
 
