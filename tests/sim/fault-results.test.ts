@@ -42,4 +42,5 @@ test.each([
   [503, "a skewed clock's losses from before a split have a result of their own"],
   [532, "a pause does not end when its site crashes"],
   [544, "a side that is isolated during a split counts its votes from before that"],
+  [288397061, "the votes that are waiting when their site crashes are counted"],
 ])("seed %i: %s", (seed) => playPair(seed));

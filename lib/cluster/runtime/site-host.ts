@@ -5,6 +5,7 @@ import type { OpId, SessionId, SiteId } from "../../protocol/ids";
 import { type Operation, type Outcome, unserved } from "../../protocol/operation";
 import type { SessionToken } from "../../protocol/session-token";
 import type { SiteMessage } from "../../protocol/site/message";
+import { completion } from "../engine/answer";
 import type { Engine, EngineInput, EngineSnapshot, JournalRecord, Now, TimerId } from "../engine/types";
 import type { Lane } from "../net/link";
 import type { Timing } from "../net/timing";
@@ -81,7 +82,7 @@ export type SiteHost<Frame> = {
   /** Applies site faults other than clock faults. While paused, time passes and inputs queue up to the inbox limit. */
   readonly setCondition: (condition: SiteCondition) => void;
   readonly dismissDiscarded: () => void;
-  /** Stops abruptly, without writing or sending anything more. */
+  /** Stops abruptly, without writing or sending anything more. Open requests end as `unknown`. */
   readonly crash: () => void;
   /** Releases the lease if the engine holds one, then stops. */
   readonly leave: () => void;
@@ -97,6 +98,8 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
   const { now, after, trace } = ports;
   const { site } = engine.identity;
   const callers = new Map<OpId, (outcome: Outcome) => void>();
+  /** The unanswered requests whose invocation the engine has traced. */
+  const invoked = new Map<OpId, SiteRequest>();
   let condition = healthySite;
   let isStarted = false;
 
@@ -168,6 +171,7 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
   function settle(opId: OpId, outcome: Outcome): void {
     const answer = callers.get(opId);
     callers.delete(opId);
+    invoked.delete(opId);
     answer?.(outcome);
   }
 
@@ -181,7 +185,10 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
   function stop(): void {
     inputs.stop();
     timers.clear();
-    for (const opId of [...callers.keys()]) settle(opId, unserved("unknown", "CONNECTION_LOST"));
+    const lost = unserved("unknown", "CONNECTION_LOST");
+    // A stopped engine traces nothing, so results would leave out what its clients are now told.
+    for (const request of invoked.values()) trace.record(completion(request, lost));
+    for (const opId of [...callers.keys()]) settle(opId, lost);
   }
 
   return {
@@ -206,11 +213,13 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
       }, 0);
     },
     link: (peer, up) => enqueue((now) => ({ type: "link", now, peer, up })),
-    ask({ opId, session, op, deadlineMs, token }, answer, onTaken) {
+    ask(request, answer, onTaken) {
+      const { opId, session, op, deadlineMs, token } = request;
       callers.set(opId, answer);
       function start(waitedMs: number): void {
         const isTaken = tryEnqueue((now) => {
           onTaken?.();
+          invoked.set(opId, request);
           return {
             type: "client",
             now,
