@@ -5,14 +5,7 @@ import type { SiteMessage, SiteMessageOf } from "../../../protocol/site/message"
 import type { View } from "../../../protocol/view";
 import { isNamedPrimary, leads } from "../heartbeat";
 import { persistMeta } from "../journal";
-import {
-  isInitialView,
-  type Leadership,
-  needsNewEpoch,
-  nobodyLeads,
-  outranks,
-  resumesAfterRestart,
-} from "../leadership";
+import { isInitialView, type Leadership, needsNewEpoch, outranks, resumesAfterRestart } from "../leadership";
 import type { Shell } from "../shell";
 import { isFirstIncarnation, note, peersOf, send, whenDurable } from "../site";
 import type { DeciderPart, MonitorView, SiteOpinion } from "../types";
@@ -257,10 +250,7 @@ function adopt(monitor: Monitor, from: SiteId, { leads: isLeading, epoch }: Ping
   if (!isLeading) return;
   const isOwn = from === site.identity.site;
   const reason = isOwn ? site.leadership.reason : `${cityOf(from)} has become primary in epoch ${epoch}.`;
-  const claim = { epoch, primary: from, reason };
-  if (!outranks(claim, site.configuration ?? nobodyLeads, site.view?.members ?? [])) return;
-  configure(monitor, claim);
-  publish(monitor);
+  if (configure(monitor, { epoch, primary: from, reason })) publish(monitor);
 }
 
 /** Broadcasts this monitor's configuration. */
@@ -274,16 +264,17 @@ function publish({ shell }: Monitor): void {
   applyToSite(shell, configuration, false);
 }
 
-/** Applies a configuration to the monitor, if it outranks the current one. */
-function configure(monitor: Monitor, next: Leadership): void {
+/** Applies a configuration to the monitor if it outranks the current one, and returns whether it did. */
+function configure(monitor: Monitor, next: Leadership): boolean {
   const { site } = monitor.shell;
   const { configuration } = site;
   // Ignore an older generation's configuration: it would outrank the founder's epoch 0.
-  if (next.epoch < site.generationSince) return;
-  if (configuration !== null && !outranks(next, configuration, site.view?.members ?? [])) return;
+  if (next.epoch < site.generationSince) return false;
+  if (configuration !== null && !outranks(next, configuration, site.view?.members ?? [])) return false;
   site.configuration = next;
   beginWatching(monitor);
   persistMeta(site);
+  return true;
 }
 
 /** Resets the failover state for a newly configured primary. */
